@@ -191,7 +191,7 @@ class DrbdTest extends CommandTest {
         .containsExactly(Optional.empty(), Optional.of(7L));
   }
 
-  /** Commands on a machine whose {@code drbdadm} is this script. */
+  /** Returns a runner that uses {@code script} as {@code drbdadm}. */
   private Run.How drbdadm(String script) throws IOException {
     Path drbdadm = Files.writeString(directory().resolve("drbdadm"), "#!/bin/sh\n" + script);
     Files.setPosixFilePermissions(drbdadm, PosixFilePermissions.fromString("rwx------"));

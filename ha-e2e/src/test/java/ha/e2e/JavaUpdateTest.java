@@ -37,7 +37,7 @@ class JavaUpdateTest {
     Files.delete(modules);
   }
 
-  /** Does what agents need: starts a program. */
+  /** Starts a program, as an agent would. */
   public static void main(String[] args) throws IOException {
     System.out.println(new ProcessBuilder("echo", "started").start().inputReader().readLine());
   }

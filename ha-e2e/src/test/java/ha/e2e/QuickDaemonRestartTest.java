@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A daemon that dies and is back before its node's watchdog has counted down. */
+/** A daemon crashes and restarts before the watchdog of its node expires. */
 class QuickDaemonRestartTest {
   @RegisterExtension
   static final ClusterGuard GUARD = new ClusterGuard(3, Site.Fencing.PATIENT_WATCHDOG);

@@ -23,7 +23,7 @@ class ShootOutTest {
 
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2, fencing());
 
-  /** Where the simulator is not installed, a BMC of ours takes its place. */
+  /** Falls back to our BMC simulator if OpenIPMI's is not installed. */
   private static Site.Fencing fencing() {
     boolean installed = Files.isExecutable(Path.of("/usr/bin/ipmi_sim"));
     return switch (System.getProperty("e2e.bmc", installed ? "ipmi_sim" : "simulated")) {

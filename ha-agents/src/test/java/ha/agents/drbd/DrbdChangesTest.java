@@ -113,7 +113,7 @@ class DrbdChangesTest {
     drbd.cut("StandAlone");
     drbd.happens(CHANGE + "connection name:r0 peer-node-id:1 conn-name:bob connection:StandAlone");
     await().until(() -> score().isEmpty() && state().contains("StandAlone"));
-    // The attributes are set while the monitor runs, its result comes when it is over.
+    // The monitor sets the attributes before it reports its result.
     await().until(() -> results.getLast().result().reason().contains("is StandAlone"));
 
     run(executor, "stop", Duration.ZERO);

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** A stop that fails is tried once more, by force. */
+/** A failed stop is followed by one forced stop. */
 final class ForcedStopTest extends ExecutorFixture {
   @Test
   void failedStopIsFollowedByAForcedStop() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** In a network where only the loopback interface answers. */
+/** Runs in a network namespace in which only the loopback interface responds. */
 @Tag(Namespace.TAG)
 class PingAgentTest extends AgentContract {
   private static Optional<Namespace> network = Optional.empty();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Against a double of systemctl. */
+/** Tests the agent with a fake systemctl. */
 class SystemdAgentTest extends AgentContract {
   private SystemdDouble systemd() {
     return new SystemdDouble(directory.resolve("double"));

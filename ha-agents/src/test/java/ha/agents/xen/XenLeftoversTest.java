@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The remains of a domain without a configured UUID are active until they cannot write. */
+/** A dying domain without a configured UUID counts as active until it cannot write. */
 class XenLeftoversTest {
   private static final String OTHER = "59e1cf6c-6ab9-4879-90e7-adc8d1c63bf5";
 
@@ -36,7 +36,7 @@ class XenLeftoversTest {
     Files.writeString(directory.resolve("system/dev/xen/privcmd"), "");
   }
 
-  /** A new one each time, as after a restart of the daemon. */
+  /** Returns a new agent on each call, as after a restart of the daemon. */
   private ResourceAgent agent() {
     AgentSettings settings = AgentSettings.of(directory.resolve("run"), directory.resolve("log"));
     return new XenAgent(settings, directory.resolve("system"));

@@ -32,7 +32,7 @@ class MetricsTest {
   private static final Path EXAMPLES = Path.of("..", "config-examples", "monitoring");
   private static final Pattern NAME = Pattern.compile("\\b(ha_cluster|had)_\\w+");
 
-  /** The name is older than the rule that it breaks. */
+  /** This name comes from ha_cluster_exporter, and breaks a naming rule of Prometheus. */
   private static final String INHERITED =
       "ha_cluster_pacemaker_fail_count non-histogram and non-summary metrics should not have"
           + " \"_count\" suffix";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the findings of {@code hactl check} about timeouts that a file leaves to scripts. */
+/** Tests how {@code hactl check} shows the timeouts that agents suggest. */
 class SuggestedTimesTest {
   private static final String DEFINITIONS =
       """

@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real programs and a real server on loopback. */
+/** Tests alert delivery with real programs and an HTTP server on loopback. */
 class TransportTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final String USER = System.getProperty("user.name");

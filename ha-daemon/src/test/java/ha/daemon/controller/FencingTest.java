@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** How the leader has nodes fenced. */
+/** Tests how the leader requests, retries and records fences. */
 final class FencingTest {
   private static final String YAML =
       Samples.yaml(List.of(ALICE, BOB), "resources:\n  web: {agent: dummy}\n");

@@ -138,7 +138,7 @@ class KeyChangeTest {
     return calls.answer(new ApiCall("POST", Endpoints.RENEW_KEY.path(), "", body, "root@alice"));
   }
 
-  /** Alice, who reaches the others in another way. */
+  /** Returns alice's handler, which calls the other nodes through {@code others}. */
   private SecretCalls alice(Function<ApiCall, CompletableFuture<ApiReply>> others) {
     LocalClusterKeys keys = new LocalClusterKeys(node(ALICE).store, node(ALICE).ring, ring -> {});
     return new SecretCalls(ALICE, keys, new HeardNodes().of(ALICE, root), NO_DEVICES, others);

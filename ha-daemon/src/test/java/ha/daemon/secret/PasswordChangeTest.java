@@ -59,7 +59,7 @@ class PasswordChangeTest {
   private final SimulatedBmc bmc = SimulatedBmc.of(new MemoryPower(true), user).start();
   private Definitions definitions = definitions("bob-bmc");
 
-  /** With further devices whose password is in the same file. */
+  /** Returns a configuration in which these devices share one password file. */
   private Definitions definitions(String... devices) {
     StringBuilder yaml =
         new StringBuilder(

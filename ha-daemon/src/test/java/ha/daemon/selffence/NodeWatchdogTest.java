@@ -74,7 +74,7 @@ final class NodeWatchdogTest {
             .ignoreExceptions()
             .until(
                 () -> {
-                  // An attempt to open before the reader was there has left the marker behind.
+                  // An earlier attempt without a reader may have left the marker.
                   Files.deleteIfExists(directory.resolve("watchdog-boot"));
                   return NodeWatchdog.open(pipe, COUNTDOWN, directory, (kind, text) -> {});
                 },

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Real fence agents, and scripts that behave as agents should not. */
+/** Tests real fence agents, and scripts that simulate faulty agents. */
 class AgentDeviceTest {
   private static final String METADATA =
       """

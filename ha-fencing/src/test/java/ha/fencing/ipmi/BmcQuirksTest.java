@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** BMCs that work, but not as the specification says. */
+/** Tests BMCs that deviate from the IPMI specification. */
 class BmcQuirksTest {
   private static final Duration LONG = Duration.ofSeconds(20);
 

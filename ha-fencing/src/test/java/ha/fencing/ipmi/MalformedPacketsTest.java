@@ -79,7 +79,7 @@ class MalformedPacketsTest {
     }
   }
 
-  /** Every answer of a session is preceded by forged ones that say that the power is off. */
+  /** Inserts forged responses that report the power as off before each real response. */
   private static List<byte[]> forgedOff(byte[] answer) {
     Optional<RmcpPacket> frame = RmcpPacket.parse(answer);
     List<byte[]> all = new ArrayList<>();
@@ -160,7 +160,7 @@ class MalformedPacketsTest {
     return random.nextInt(4) == 0 ? datagram : copy;
   }
 
-  /** Garbage behind a right header, of every payload type. */
+  /** Returns a packet with a valid header, a random payload type and a random payload. */
   private static byte[] plausible(Random random) {
     int[] types = {0, 0x10, 0x12, 0x14, 0x15, 0xc0};
     byte[] payload = noise(random);

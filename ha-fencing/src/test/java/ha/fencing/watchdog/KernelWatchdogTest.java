@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Watchdogs as Linux' drivers present them; no device is opened. */
+/** Uses simulated Linux watchdog drivers, and opens no device. */
 class KernelWatchdogTest {
   private static final int SET_TIMEOUT = 0x0080;
   private static final int MAGIC_CLOSE = 0x0100;
@@ -24,7 +24,7 @@ class KernelWatchdogTest {
   private static final Path PATH = Path.of("/dev/watchdog7");
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The kernel's part (watchdog_dev.c) and what differs between drivers. */
+  /** Simulates the kernel's watchdog core (watchdog_dev.c) and one driver. */
   private static final class Driver implements WatchdogFile {
     private final String name;
     private final int options;

@@ -103,7 +103,7 @@ final class DetectionChangeTest {
     assertThat(effects).anyMatch(AgreementEffect.Beat.class::isInstance);
   }
 
-  /** Bob has missed a change to slower heartbeats, so he loses the others between two of them. */
+  /** Bob has missed a change to slower heartbeats, so his timeout expires between them. */
   @Test
   void aNodeWithOutdatedTimesDoesNotKeepTheMajorityWithoutALeader() {
     Map<String, String> slow = Map.of("heartbeat", "2s", "detection", "16s", "lease", "12s");

@@ -101,7 +101,7 @@ final class HeartbeatGapsTest {
     assertThat(told()).anyMatch(one -> one.kind() == Silence.Kind.LOSSY);
   }
 
-  /** Heartbeats for resting peers do not go to the leader, which must not count them as lost. */
+  /** Some heartbeats go only to other peers, and the leader must not count them as lost. */
   @Test
   void lateHeartbeatsInALargeClusterAreNotCountedAsLost() {
     World many = new World(5, Set.of(), "a", "b", "c", "d", "e", "f", "g");

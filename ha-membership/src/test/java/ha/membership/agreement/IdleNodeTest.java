@@ -67,7 +67,7 @@ final class IdleNodeTest {
         };
     world.run(Duration.ofMillis(millis));
 
-    // The leader knows it first, the others when they next wake.
+    // The leader gets the new settings first, and the others when they next wake up.
     long later = 0;
     for (Host host : world.all()) {
       world.at(Duration.ofMillis(later), () -> host.event(shorter));

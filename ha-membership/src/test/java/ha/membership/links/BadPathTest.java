@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Two nodes, and links that carry some packets and not others. */
+/** Tests two nodes over links that are lossy, one-way or limited to a small MTU. */
 @Timeout(180)
 @Execution(ExecutionMode.CONCURRENT)
 class BadPathTest {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Nodes that talk to each other, and what they do when one of them or a link goes away. */
+/** Tests messaging between nodes, including the failure of a node or a link. */
 @Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)
 class LinksTest {

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Outbox and inbox against each other, over a path that the test owns. */
+/** Connects an outbox to an inbox over a simulated network path. */
 class StreamTest {
   private static final long SECOND = 1_000_000_000L;
 

@@ -51,7 +51,7 @@ class OtherManagersTest {
     units(ABSENT, "");
   }
 
-  /** The first known manager, the others, and then the units of resources. */
+  /** Sets the systemctl output for the first known manager and the units of resources. */
   private void units(String first, String resources) {
     String others =
         Stream.generate(() -> ABSENT).limit(KNOWN - 1).collect(Collectors.joining("\n"));

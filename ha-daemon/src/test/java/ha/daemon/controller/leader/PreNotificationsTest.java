@@ -53,7 +53,7 @@ final class PreNotificationsTest {
         like.reason());
   }
 
-  /** The step comes after the notification and after something that takes long. */
+  /** Returns a plan whose last action waits for the notification and a slow operation. */
   private static Plan plan(Operation notification) {
     return new Plan(
         List.of(),
