@@ -9,8 +9,10 @@ import { duration, HOUR_MS, now, rough } from "../base/time.js";
 import { closeButton, Modal } from "./modal.js";
 import { considered, line } from "./offer.js";
 import { Alone, answered, choice, nothing, refused } from "./panel.js";
-import { Progress } from "./progress.js";
+import { expectMigrations, Progress } from "./progress.js";
 import { signed } from "./signs.js";
+
+/** @typedef {import("./progress.js").Accepted} Accepted */
 
 const ENDS = ["never", "1h", "4h", "24h"];
 
@@ -29,13 +31,13 @@ export function CommandDialog({ status }) {
 
 /** @param {{ command: Command, status: ClusterStatus }} props */
 function Steps({ command, status }) {
-  const [accepted, onAccepted] = useState(/** @type {Answers["orders"] | undefined} */ (undefined));
+  const [accepted, onAccepted] = useState(/** @type {Accepted | undefined} */ (undefined));
   return accepted
     ? h(Progress, { accepted, command, status })
     : h(Form, { command, status, onAccepted });
 }
 
-/** @param {{ command: Command, status: ClusterStatus, onAccepted: (accepted: Answers["orders"]) => void }} props */
+/** @param {{ command: Command, status: ClusterStatus, onAccepted: (accepted: Accepted) => void }} props */
 function Form({ command, status, onAccepted }) {
   const [reason, setReason] = useState("");
   const [end, setEnd] = useState("never");
@@ -50,7 +52,7 @@ function Form({ command, status, onAccepted }) {
   const meant = !command.typed || (typed === command.typed && reason.trim() !== "");
   const ready = preview.answer !== undefined && meant && sent !== true && !silentSince.value;
 
-  const onSubmit = (/** @type {Event} */ event) => {
+  const onSubmit = async (/** @type {Event} */ event) => {
     event.preventDefault();
     if (!ready) return;
     setSent(true);
@@ -59,7 +61,11 @@ function Form({ command, status, onAccepted }) {
     const down = preview.answer?.downtime.map(({ resource }) => resource);
     // A longer list could exceed the limits of a request.
     const acceptedDowntime = down && down.length <= 200 ? down : undefined;
-    post("orders", { order, acceptedDowntime }).then(onAccepted, (e) => setSent(uncertain(e)));
+    const failedMigrations = await expectMigrations(preview.answer?.steps ?? []);
+    post("orders", { order, acceptedDowntime }).then(
+      (accepted) => onAccepted({ ...accepted, failedMigrations }),
+      (e) => setSent(uncertain(e)),
+    );
   };
   // The second click of a double click on the button that opened this may fall here.
   const onClick = (/** @type {MouseEvent} */ event) => event.detail > 1 && event.preventDefault();

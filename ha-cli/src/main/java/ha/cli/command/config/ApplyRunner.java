@@ -13,6 +13,7 @@ import ha.api.VmErrors;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
+import ha.cli.command.support.ExpectedMigrations;
 import ha.cli.command.support.PlanView;
 import ha.cli.command.support.PreviewOptions;
 import ha.cli.command.support.RequestOptions;
@@ -159,6 +160,7 @@ final class ApplyRunner {
   private int commit(DefinitionsFile file, ApplyAnswer dry, String reason, Runnable committed) {
     SortedSet<ResourceId> excused = unrelatedFailures(file, dry.plan());
     List<String> unused = unusedPasswordFiles(file, dry);
+    ExpectedMigrations migrations = runner.expect(dry.plan());
     ApplyAnswer done = send(file, false, Optional.of(dry.base()), reason);
     if (done.revision().isEmpty()) {
       return endHere(file, done);
@@ -178,7 +180,8 @@ final class ApplyRunner {
     String accepted =
         options.waits() ? "revision " + done.revision().orElseThrow() + " is accepted" : text;
     return done.cursor()
-        .map(cursor -> runner.follow(cursor, accepted, status -> verdict(excused, status, text)))
+        .map(cursor ->
+            runner.follow(cursor, accepted, migrations, status -> verdict(excused, status, text)))
         .orElseThrow(() ->
             new CommandFailure(
                 Kind.INTERNAL,

@@ -7,6 +7,7 @@ import ha.api.Order;
 import ha.api.OrderAccepted;
 import ha.api.OrderRequest;
 import ha.api.PlanSummary;
+import ha.api.Reply;
 import ha.api.RequestError;
 import ha.api.StatusProblem;
 import ha.cli.CommandFailure;
@@ -85,9 +86,13 @@ public final class RequestRunner {
         context.print(
             context.page().add(Line.WARNING, "This interrupts " + Phrases.list(interrupted) + "."));
       }
-      return send(OrderRequest.previewed(order, plan), test);
+      return send(OrderRequest.previewed(order, plan), expect(plan), test);
     }
-    return carryOut(order, test);
+    OrderRequest request = new OrderRequest(order);
+    return options.waits()
+            && session.attempt(Endpoints.PREVIEW, request) instanceof Reply.Done<PlanSummary> plan
+        ? send(request, expect(plan.answer()), test)
+        : carryOut(order, test);
   }
 
   public PlanSummary preview(Order order) {
@@ -104,7 +109,16 @@ public final class RequestRunner {
       context.print(page);
     }
     return send(
-        options.yes() ? new OrderRequest(order) : OrderRequest.previewed(order, plan), test);
+        options.yes() ? new OrderRequest(order) : OrderRequest.previewed(order, plan),
+        expect(plan),
+        test);
+  }
+
+  /** Call this before the change is sent, and pass the result to {@link #follow}. */
+  public ExpectedMigrations expect(PlanSummary plan) {
+    return options.waits()
+        ? ExpectedMigrations.of(plan, session, context.now())
+        : ExpectedMigrations.NONE;
   }
 
   /** As {@link Consent#ask(List, String)}. */
@@ -122,23 +136,37 @@ public final class RequestRunner {
 
   /** Sends a request without asking for confirmation. */
   public int carryOut(Order order, Verdict.Test test) {
-    return send(new OrderRequest(order), test);
+    return send(new OrderRequest(order), ExpectedMigrations.NONE, test);
   }
 
-  private int send(OrderRequest request, Verdict.Test test) {
+  private int send(OrderRequest request, ExpectedMigrations migrations, Verdict.Test test) {
     Order order = request.order();
     OrderAccepted accepted = session.ask(Endpoints.ORDER, request);
     return follow(
-        accepted.cursor(), accepted.text(), test, ResourceResult.of(session, order, test));
+        accepted.cursor(),
+        accepted.text(),
+        migrations,
+        test,
+        ResourceResult.of(session, order, test));
   }
 
   /** Follows an accepted request, unless {@code --no-wait} is set, and prints the result. */
   public int follow(String cursor, String accepted, Verdict.Test test) {
-    return follow(cursor, accepted, test, Optional.empty());
+    return follow(cursor, accepted, ExpectedMigrations.NONE, test);
+  }
+
+  /** Also fails if a resource was restarted instead of being migrated live. */
+  public int follow(
+      String cursor, String accepted, ExpectedMigrations migrations, Verdict.Test test) {
+    return follow(cursor, accepted, migrations, test, Optional.empty());
   }
 
   private int follow(
-      String cursor, String accepted, Verdict.Test test, Optional<ResourceResult> result) {
+      String cursor,
+      String accepted,
+      ExpectedMigrations migrations,
+      Verdict.Test test,
+      Optional<ResourceResult> result) {
     if (!options.waits()) {
       return finish(new RequestOutcome(true, false, accepted, cursor, List.of()), Duration.ZERO);
     }
@@ -159,7 +187,7 @@ public final class RequestRunner {
     ClusterStatus status = session.status();
     Verdict verdict =
         settled
-            ? test.of(status)
+            ? migrations.check(test.of(status), session)
             : new Verdict(
                 false,
                 "not finished after "
