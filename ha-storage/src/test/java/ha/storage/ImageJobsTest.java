@@ -200,6 +200,57 @@ final class ImageJobsTest {
     assertThat(original).hasBinaryContent(content);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"alice", "bob"})
+  void aDifferentFileOfTheSameNameIsNeitherReplacedNorDeleted(String node) throws Exception {
+    byte[] other = new byte[content.length];
+    Path file = putIntoLibraryDirectory(new NodeName(node), other);
+
+    Job job = run(add(NAME, Optional.empty()));
+
+    assertThat(job.state()).isEqualTo(JobState.ROLLED_BACK);
+    assertThat(job.cause()).contains(file + " already exists with other content");
+    assertThat(stored()).containsExactly(node + "/" + NAME);
+    assertThat(file).hasBinaryContent(other);
+  }
+
+  @Test
+  void anIdenticalFileSurvivesACancellationAndDoesNotBlockTheNextAttempt() throws Exception {
+    Path file = putIntoLibraryDirectory(BOB, content);
+    submit(add(NAME, Optional.empty()));
+    while (Files.notExists(files(ALICE).file(NAME))) {
+      runStep();
+    }
+    leader.cancel(false);
+
+    assertThat(finish().state()).isEqualTo(JobState.ROLLED_BACK);
+    assertThat(stored()).containsExactly("bob/" + NAME);
+
+    assertThat(run(add(NAME, Optional.empty())).state()).isEqualTo(JobState.DONE);
+    assertThat(stored()).containsExactly("alice/" + NAME, "bob/" + NAME);
+    assertThat(file).hasBinaryContent(content);
+  }
+
+  @Test
+  void aNodeThatCatchesUpRenamesADifferentFile() throws Exception {
+    byte[] other = {1, 2, 3};
+    Path file = putIntoLibraryDirectory(BOB, other);
+    leader.members.remove(BOB);
+    run(add(NAME, Optional.empty()));
+    leader.members.add(BOB);
+
+    run(new VolumeRequest.SyncImage(NAME, BOB, false));
+
+    assertThat(file).hasBinaryContent(content);
+    assertThat(stored()).hasSize(3).last().asString().startsWith("bob/" + NAME + ".replaced-");
+    assertThat(directory.resolve(stored().getLast())).hasBinaryContent(other);
+  }
+
+  private Path putIntoLibraryDirectory(NodeName node, byte[] bytes) throws IOException {
+    Files.createDirectories(files(node).directory());
+    return Files.write(files(node).file(NAME), bytes);
+  }
+
   @Test
   void anUploadIsCheckedInPlace() throws Exception {
     assertRolledBack(run(upload(new byte[content.length])), "not an ISO 9660 or UDF image");

@@ -150,13 +150,6 @@ public record ImageFiles(Path directory, long reservedBytes) {
     }
   }
 
-  /** Does nothing if the file already has its name. */
-  void publish(String fileId, String name) throws IOException {
-    if (Files.exists(incoming(fileId)) || Files.notExists(file(name))) {
-      PrivateFiles.moveForGood(incoming(fileId), file(name));
-    }
-  }
-
   public void discard(String fileId) throws IOException {
     Files.deleteIfExists(incoming(fileId));
   }

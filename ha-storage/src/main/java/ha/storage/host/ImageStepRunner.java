@@ -7,11 +7,13 @@ import ha.model.job.ImageDetail;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobResult;
+import ha.model.system.PrivateFiles;
 import ha.model.volume.ManagedVolume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
@@ -21,9 +23,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the steps of a job with an {@link ImageDetail} on one node. */
 public final class ImageStepRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(ImageStepRunner.class);
 
   /** Progress and free space are checked after each chunk. */
   private static final int CHUNK_MIB = 256;
@@ -60,7 +65,7 @@ public final class ImageStepRunner {
       case TRUST_SSH_KEY -> ssh().trust(job.result().identities());
       case CHECK_SSH -> ssh().check();
       case FETCH_IMAGE -> fetch();
-      case PUBLISH_IMAGE -> files.publish(image.fileId(), image.name());
+      case PUBLISH_IMAGE -> publish();
       case DELETE_IMAGE -> files.delete(image.name());
       case DISCARD_IMAGE -> discard();
       case JobAction _ -> throw new IOException(action + " is not a step for an image");
@@ -172,17 +177,43 @@ public final class ImageStepRunner {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  /** Keeps an older copy, and an original that the user has put into the library's directory. */
+  /** Does nothing if an earlier attempt has published the file. Replaces only an identical file. */
+  private void publish() throws IOException {
+    Path incoming = files.incoming(image.fileId());
+    Path file = files.file(image.name());
+    if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+      Files.setLastModifiedTime(incoming, creationMark());
+    } else if (Files.notExists(incoming)) {
+      return;
+    } else if (!Files.isRegularFile(file) || Files.mismatch(incoming, file) >= 0) {
+      if (image.adds()) {
+        throw new IOException(
+            file
+                + " already exists with other content; move it away, or choose another name for the"
+                + " image");
+      }
+      // This may be a damaged copy, or a user's file on a node that was offline.
+      Path kept = files.file(image.name() + ".replaced-" + image.fileId());
+      PrivateFiles.moveForGood(file, kept);
+      LOG.warn("{} differs from the library's image, and was renamed to {}", file, kept);
+    }
+    PrivateFiles.moveForGood(incoming, file);
+  }
+
+  /** Keeps a file that this job has not created, and a verified copy of a recorded image. */
   private void discard() throws IOException {
     files.discard(image.fileId());
-    if (image.adds() && !isOriginal(files.file(image.name()))) {
+    Path file = files.file(image.name());
+    if (image.adds()
+        && Files.exists(file)
+        && Files.getLastModifiedTime(file).equals(creationMark())) {
       files.delete(image.name());
     }
   }
 
-  private boolean isOriginal(Path file) throws IOException {
-    Optional<Path> original = image.path().map(Path::of).filter(Files::exists);
-    return original.isPresent() && Files.exists(file) && Files.isSameFile(original.get(), file);
+  /** The modification time that identifies a file as created by this job, also after a crash. */
+  private FileTime creationMark() {
+    return FileTime.fromMillis(job.started().toEpochMilli());
   }
 
   private void report(int from, int to, long bytes) {
