@@ -240,8 +240,9 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
 
   @Test
   void tunnelsUnlessBothAddressesAreInThePrivateNetwork() throws Exception {
-    useAddressForBob("127.0.0.2");
+    useAddressForBob("127.0.0.3");
     boot();
+    LoggedLines log = new LoggedLines(LiveMigration.class, "to 127.0.0.3,");
     List<String> arguments = new CopyOnWriteArrayList<>();
     intercept(
         "migrate",
@@ -249,16 +250,18 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
           arguments.addAll(command.arguments());
           return new CommandOutcome.Exited(1, "error", Duration.ZERO);
         });
-    // The route to 127.0.0.2 has the source address 127.0.0.1.
-    for (String network : List.of("127.0.0.1/32", "127.0.0.2/32")) {
+    // The route to 127.0.0.3 has the source address 127.0.0.1.
+    for (String network : List.of("127.0.0.1/32", "127.0.0.3/32")) {
       cluster.migration = new MigrationSettings(Optional.of(network), Optional.empty());
-      alice.run(Operation.MIGRATE_TO);
+      assertThat(log.during(() -> alice.run(Operation.MIGRATE_TO)))
+          .endsWith("transport: tunnel through the libvirt connection");
       assertThat(arguments).contains("--tunnelled");
       arguments.clear();
     }
     cluster.migration = new MigrationSettings(Optional.of("127.0.0.0/30"), Optional.empty());
-    alice.run(Operation.MIGRATE_TO);
-    assertThat(arguments).contains("--listen-address=127.0.0.2").doesNotContain("--tunnelled");
+    assertThat(log.during(() -> alice.run(Operation.MIGRATE_TO)))
+        .endsWith("transport: unencrypted TCP in the private network");
+    assertThat(arguments).contains("--listen-address=127.0.0.3").doesNotContain("--tunnelled");
   }
 
   @Test
