@@ -9,9 +9,11 @@ import ha.api.OrderRequest;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.ApplyVm;
 import ha.api.job.VolumeRequest.ChangeVm;
+import ha.api.job.VolumeRequest.PruneBackups;
 import ha.api.job.VolumeRequest.RemoveVm;
 import ha.api.job.VolumeRequest.RestoreAsNew;
 import ha.api.job.VolumeRequest.RestoreInPlace;
+import ha.api.job.VolumeRequest.RunBackup;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.api.job.VolumeRequest.TestRestore;
 import ha.model.ResourceId;
@@ -20,14 +22,17 @@ import ha.model.backup.BackupManifest;
 import ha.model.backup.BackupStatus;
 import ha.model.backup.BackupStatus.RestoreTestResult;
 import ha.model.backup.BackupSubject;
+import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobState;
+import ha.model.job.JobStep;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.simulation.VolumeJobsTest.Trouble;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.world.Machine;
+import ha.simulation.world.SimulatedStorage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -181,6 +186,35 @@ final class RestoreJobsTest {
 
     run(cluster, request);
     assertThat(runningOn(cluster)).hasSize(1).doesNotContain(writer);
+  }
+
+  @Test
+  void aRestoreOvertakesAPruneJobThatWaitsForABackup() {
+    ScriptedCluster cluster = prepared(1);
+    SimulatedStorage storage = cluster.world.storage();
+    storage.prolong(JobAction.STORE_CLUSTER_FILES, Duration.ofSeconds(5));
+    storage.prolong(JobAction.WRITE_BACKUP, Duration.ofSeconds(15));
+    Job backup = VolumeJobsTest.start(cluster, new RunBackup(SubjectKind.CLUSTER, "bob", false));
+    Job prune = VolumeJobsTest.start(cluster, new PruneBackups(Optional.empty(), false));
+    Job restore =
+        VolumeJobsTest.start(
+            cluster, new RestoreInPlace(VM, ID, backUp(cluster), volume(cluster).id(), false));
+
+    while (current(cluster, restore).state().isActive()) {
+      assertThat(current(cluster, prune).step().map(JobStep::action))
+          .contains(JobAction.WAIT_FOR_REPOSITORY);
+      assertThat(cluster.world.timeline().now()).isLessThan(Duration.ofMinutes(10));
+      cluster.pacer.advance(Duration.ofMillis(100));
+    }
+
+    assertThat(current(cluster, backup).state()).isEqualTo(JobState.DONE);
+    assertThat(current(cluster, restore).state()).isEqualTo(JobState.DONE);
+    cluster.await("the prune job", () -> current(cluster, prune).state() == JobState.DONE);
+    assertHealthy(cluster, "after the prune job");
+  }
+
+  private static Job current(ScriptedCluster cluster, Job job) {
+    return cluster.record().job(job.id()).orElseThrow();
   }
 
   /** The disks are torn from the start of a write until a write has finished. */
