@@ -101,8 +101,12 @@ public sealed interface Kind {
     }
   }
 
-  /** A whole number. */
-  record Whole(int least, int most) implements Kind {
+  /**
+   * A whole number.
+   *
+   * @param unit the implied unit, which the user does not write; may be empty
+   */
+  record Whole(int least, int most, String unit) implements Kind {
     @Override
     public Optional<String> read(String text) {
       try {
@@ -117,7 +121,18 @@ public sealed interface Kind {
 
     @Override
     public String expected() {
-      return "a whole number from " + least + " to " + most;
+      return "a whole number from "
+          + least
+          + " to "
+          + most
+          + (unit.isEmpty() ? "" : ", in " + unit);
+    }
+
+    @Override
+    public String fix(String text) {
+      return unit.isEmpty() || text.matches("-?[0-9]+")
+          ? ""
+          : "convert the value to " + unit + ", and write only the number";
     }
   }
 
@@ -272,9 +287,11 @@ public sealed interface Kind {
     int dots = written.indexOf("..");
     if (dots > 0 && (written.startsWith("number ") || written.startsWith("duration "))) {
       String min = written.substring(written.indexOf(' '), dots).strip();
-      String max = written.substring(dots + 2).strip();
+      int in = written.indexOf(" in ");
+      String max = written.substring(dots + 2, in < 0 ? written.length() : in).strip();
+      String unit = in < 0 ? "" : written.substring(in + " in ".length());
       return written.startsWith("number")
-          ? new Whole(Integer.parseInt(min), Integer.parseInt(max))
+          ? new Whole(Integer.parseInt(min), Integer.parseInt(max), unit)
           : new Span(Durations.read(min), Durations.read(max));
     }
     if (written.startsWith("one of ")) {
@@ -283,7 +300,7 @@ public sealed interface Kind {
     return switch (written) {
       case "boolean" -> new Flag();
       case "duration" -> new Span(Optional.empty(), Optional.empty());
-      case "number" -> new Whole(0, Integer.MAX_VALUE);
+      case "number" -> new Whole(0, Integer.MAX_VALUE, "");
       case "number or INFINITY" -> new Limit();
       case "score" -> new Preference();
       case "size" -> new Capacity();

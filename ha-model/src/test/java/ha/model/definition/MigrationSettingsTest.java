@@ -68,6 +68,15 @@ class MigrationSettingsTest {
         .contains(option.substring(0, option.indexOf(':')));
   }
 
+  @ParameterizedTest
+  @CsvSource({"migration-bandwidth, 100000", "resync-min-rate, 4096", "resync-max-rate, 4096"})
+  void theErrorForARateNamesItsUnit(String key, int maximum) {
+    var error = read(key + ": 100M", "libvirt").error().orElseThrow();
+
+    assertThat(error.expected()).isEqualTo("a whole number from 1 to " + maximum + ", in MiB/s");
+    assertThat(error.fix()).isEqualTo("convert the value to MiB/s, and write only the number");
+  }
+
   @Test
   void warnsThatXenIgnoresTheOptions() {
     String options = "migration-bandwidth: 500, private-migration-network: 10.0.0.0/24";

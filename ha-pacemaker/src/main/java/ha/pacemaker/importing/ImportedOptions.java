@@ -59,7 +59,7 @@ record ImportedOptions(Notes notes, CibPositions positions) {
     Optional<Key> known = DefinitionKeys.CLUSTER_OPTIONS.find(name);
     if (name.equals(OptionNames.Cluster.MIGRATION_LIMIT)
         && pair.value().strip().equals("-1")
-        && known.orElseThrow().kind() instanceof Kind.Whole(int _, int maximum)) {
+        && known.orElseThrow().kind() instanceof Kind.Whole(int _, int maximum, String _)) {
       into.put(name, String.valueOf(maximum));
       notes.changed(
           pair.position(),
