@@ -16,6 +16,8 @@ public final class Durations {
   /** Longer durations are clamped, so that sums and small multiples fit in 64-bit nanoseconds. */
   public static final Duration MAX = Duration.ofDays(3650);
 
+  private static final Duration MIN = Duration.ZERO.minus(MAX);
+
   /** The name of units that the native format does not have. */
   private static final String NOT_HERE = "";
 
@@ -77,7 +79,7 @@ public final class Durations {
    * {@code PT5M}; empty if it is not a duration.
    */
   public static Optional<Duration> readAny(String text) {
-    return readUnbounded(text).map(duration -> max(min(duration, MAX), MAX.negated()));
+    return readUnbounded(text).map(duration -> max(min(duration, MAX), MIN));
   }
 
   private static Optional<Duration> readUnbounded(String text) {

@@ -32,7 +32,8 @@ import java.util.TreeMap;
 record SituationView(SimulatedPlan situation, boolean everything) {
   void onto(Page page) {
     head(page);
-    problems(page);
+    List<CannotRun> failing = situation.failingStarts();
+    problems(page, failing);
     List<Decision> changes =
         situation.plan().decisions().stream().filter(SituationView::changes).toList();
     PlanGraph graph = PlanGraph.of(situation.plan());
@@ -43,7 +44,7 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     }
     changes(page, changes);
     steps(page, steps);
-    afterwards(page);
+    afterwards(page, failing);
   }
 
   private void head(Page page) {
@@ -88,8 +89,7 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     };
   }
 
-  private void problems(Page page) {
-    List<CannotRun> failing = situation.failingStarts();
+  private void problems(Page page, List<CannotRun> failing) {
     if (situation.plan().problems().isEmpty() && failing.isEmpty()) {
       return;
     }
@@ -199,13 +199,13 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     }
   }
 
-  private void afterwards(Page page) {
+  private void afterwards(Page page, List<CannotRun> failing) {
     Map<ResourceId, List<String>> places = new LinkedHashMap<>();
     for (Placement placement : situation.plan().placement()) {
       List<String> where = places.computeIfAbsent(placement.base(), b -> new ArrayList<>());
       placement.node().ifPresent(node -> where.add(node + role(placement.role())));
     }
-    for (CannotRun start : situation.failingStarts()) {
+    for (CannotRun start : failing) {
       places
           .getOrDefault(new ResourceId(start.resource()), new ArrayList<>())
           .replaceAll(

@@ -28,7 +28,7 @@ public record RetryPermits(Map<ResourceId, List<NodeName>> nodes) {
     for (int maxNodes : new int[] {1, Integer.MAX_VALUE, Integer.MAX_VALUE}) {
       // The last round is for a resource that has lost its node to the retry of another one.
       RetryPermits wider = permits.forUnplaced(places, maxNodes);
-      if (wider.equals(permits)) {
+      if (wider.nodes.equals(permits.nodes)) {
         break;
       }
       permits = wider;

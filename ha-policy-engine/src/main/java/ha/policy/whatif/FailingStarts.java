@@ -1,5 +1,6 @@
 package ha.policy.whatif;
 
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.AttributeSet;
@@ -29,24 +30,28 @@ import java.util.function.ToLongFunction;
 public record FailingStarts(Definitions definitions, Snapshot snapshot, Plan plan) {
   public List<CannotRun> all() {
     Map<ResourceId, Primitive> vms = new HashMap<>();
-    definitions.primitives().stream()
-        .filter(FailingStarts::needsMemory)
-        .forEach(vm -> vms.put(vm.id(), vm));
+    for (Primitive resource : definitions.primitives()) {
+      if (needsMemory(resource)) {
+        vms.put(resource.id(), resource);
+      }
+    }
+    Map<NodeName, List<Decision>> byTarget = new HashMap<>();
+    for (Decision decision : plan.decisions()) {
+      if (decision.to().isPresent()) {
+        byTarget.computeIfAbsent(decision.to().get(), _ -> new ArrayList<>()).add(decision);
+      }
+    }
     List<CannotRun> failing = new ArrayList<>();
     for (NodeState node : snapshot.nodes().values()) {
       List<Primitive> staying = new ArrayList<>();
       List<Primitive> arriving = new ArrayList<>();
-      for (Decision decision : plan.decisions()) {
-        if (decision.to().equals(Optional.of(node.name()))) {
-          boolean stays = decision.activeOn().contains(node.name());
-          String lack =
-              node.attributes()
-                  .getOrDefault(CannotRun.attribute(decision.base()), overlay(decision.base()));
-          if (!lack.isEmpty() && !stays) {
-            failing.add(new CannotRun(decision.base().value(), node.name(), lack));
-          } else if (vms.containsKey(decision.base())) {
-            (stays ? staying : arriving).add(vms.get(decision.base()));
-          }
+      for (Decision decision : byTarget.getOrDefault(node.name(), List.of())) {
+        boolean stays = decision.activeOn().contains(node.name());
+        String obstacle = stays ? "" : obstacle(decision.base(), node);
+        if (!obstacle.isEmpty()) {
+          failing.add(new CannotRun(decision.base().value(), node.name(), obstacle));
+        } else if (vms.containsKey(decision.base())) {
+          (stays ? staying : arriving).add(vms.get(decision.base()));
         }
       }
       failing.addAll(withoutMemory(node, staying, arriving));
@@ -54,14 +59,19 @@ public record FailingStarts(Definitions definitions, Snapshot snapshot, Plan pla
     return failing;
   }
 
-  /** No node starts a VM whose newest writes are in an overlay. Empty if there is none. */
-  private String overlay(ResourceId vm) {
-    String attribute = DiskOverlay.attribute(vm);
-    return snapshot.nodes().values().stream()
-        .filter(node -> node.attributes().containsKey(attribute))
-        .map(node -> "its newest writes are in a disk overlay on " + node.name())
-        .findFirst()
-        .orElse("");
+  /** Why the resource cannot start on the node, apart from memory. Empty if it can. */
+  private String obstacle(ResourceId resource, NodeState target) {
+    String reported = target.attributes().get(CannotRun.attribute(resource));
+    if (reported != null) {
+      return reported;
+    }
+    String overlay = DiskOverlay.attribute(resource);
+    for (NodeState node : snapshot.nodes().values()) {
+      if (node.attributes().containsKey(overlay)) {
+        return "its newest writes are in a disk overlay on " + node.name();
+      }
+    }
+    return "";
   }
 
   /** False for other resources, and for a VM whose memory may be overcommitted. */
