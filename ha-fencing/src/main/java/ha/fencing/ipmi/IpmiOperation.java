@@ -205,7 +205,8 @@ final class IpmiOperation implements AutoCloseable {
         commands += sent == IpmiSession.Sent.BUSY ? 0 : 1;
       }
       PowerState seen = look();
-      // Without a change from on to off, only an answer shows that the BMC has the command.
+      // Accept OFF only if the power was on before, or if the BMC acknowledged the command.
+      // Otherwise the command may not have arrived.
       if (seen == PowerState.OFF && (seenOn || sent == IpmiSession.Sent.ACCEPTED)) {
         Duration latency = Duration.ofNanos(System.nanoTime() - firstSentNanos);
         Optional<FenceResult> confirmed = confirm(commands);

@@ -69,7 +69,8 @@ final class RedfishPowerOff {
       }
       Optional<SystemReading> current = read();
       reading = current.orElse(reading);
-      // Without a change from on to off, only an answer shows that the BMC has the command.
+      // Accept OFF only if the power was on before, or if the BMC acknowledged the command.
+      // Otherwise the command may not have arrived.
       if (isOff(current) && (seenOn || answered)) {
         Duration latency = Duration.ofNanos(System.nanoTime() - sentNanos);
         if (staysOff()) {

@@ -75,7 +75,7 @@ public record ClusterSettings(
   /** Over a longer lease, clocks could drift apart by more than a quarter of a heartbeat. */
   private static final int MAX_HEARTBEATS_PER_LEASE = 100;
 
-  /** Settings whose lease is the same in every format. */
+  /** Creates settings whose lease does not change during a rolling upgrade from format 4. */
   public ClusterSettings(
       String name,
       Duration heartbeat,

@@ -63,7 +63,7 @@ public record OperationRecord(
         Imported.NOTHING);
   }
 
-  /** A recurring monitor has none, so that it is reissued with changed agent settings. */
+  /** Empty for a recurring monitor, which must be reissued when any agent setting changes. */
   private static String guestDigest(PlannedAction.Operation action) {
     return action.interval().isZero()
         ? GuestDigest.of(action.agent(), action.base(), action.parameters())

@@ -28,7 +28,7 @@ final class KeepInstancesInPlace {
       }
       for (Resource other : clone.children) {
         boolean takes = other != instance && places.placeOf(other) == home;
-        // A failed instance is restarted anyway, so it must not displace a healthy one either.
+        // Swap even if the other instance has failed, because it must restart anyway.
         if (takes && !other.active.contains(home) && isMovable(other)) {
           swap(places, instance, other);
           break;

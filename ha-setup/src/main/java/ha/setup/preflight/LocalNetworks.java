@@ -113,7 +113,7 @@ final class LocalNetworks {
     String name = String.valueOf(port.name());
     for (Address held : port.addresses() == null ? List.<Address>of() : port.addresses()) {
       String address = held.local();
-      // Every interface has an fe80:: address, and none of them can be a link.
+      // Skip IPv6 link-local addresses, which cannot be used for cluster links.
       if (address != null && !address.startsWith("fe80:")) {
         int prefix = held.prefix() == null ? 0 : held.prefix();
         Optional<String> unfit = unfit(port, name, held, address, prefix);

@@ -287,7 +287,7 @@ public final class Oracle implements WorldObserver {
       }
     }
     machine.instance(base).looked(world.timeline().nowNanos());
-    // An inconclusive probe also counts, because the resource is then assumed to run.
+    // After an inconclusive probe, the state counts as known: the resource is assumed to run.
     if (outcome.status() == Status.DONE || action.operation().equals("monitor")) {
       String name = action.resource().base();
       machine.daemon().ifPresent(d -> known.add(knowledge(machine.name(), d.life(), name)));

@@ -79,7 +79,8 @@ final class BmcCall extends PowerCall {
 
   private void switchOff(boolean on, boolean off) {
     seenOn |= on;
-    // Without a change from on to off, only an answer shows that the BMC has the command.
+    // Accept OFF only if the power was on before, or if the BMC acknowledged the command.
+    // Otherwise the command may not have arrived.
     boolean counts = off && orders > 0 && (seenOn || accepted);
     offReadings = counts ? offReadings + 1 : 0;
     if (offReadings == CONFIRMATIONS || (off && world.has(Weakness.FENCE_TRUSTS_ONE_READING))) {

@@ -30,7 +30,7 @@ import java.util.TreeMap;
 
 /** One daemon's executor: the real state machine, and simulated agents. */
 final class SimulatedExecutor {
-  /** The limit on a host with four CPUs. */
+  /** The maximum number of concurrent agent calls, as on a host with four CPUs. */
   private static final int LIMIT = 8;
 
   private static final Duration MOMENT = Duration.ofMillis(1);

@@ -99,7 +99,7 @@ public final class SimulatedSnapshots {
     return new StepOutcome.StepDone(result);
   }
 
-  /** Deletes the forgotten snapshots, by the daemon's rules. */
+  /** Deletes snapshots that the cluster state no longer lists, as the real daemon does. */
   void keep(SimulatedDaemon daemon) {
     NodeName node = daemon.machine().name();
     ClusterRecord record = daemon.core().controller().record();

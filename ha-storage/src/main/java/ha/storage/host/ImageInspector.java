@@ -36,7 +36,7 @@ record ImageInspector(StorageTools tools, NodeName node) {
     return new HostInventory.LibraryFacts(tools.host().images().freeBytes(), file);
   }
 
-  /** The result has the size of the file. {@code name} determines the format. */
+  /** Reports the file's size, not the virtual disk's. {@code name} determines the format. */
   VmHost.InspectedImage inspect(Path file, String name) throws IOException, InterruptedException {
     if (!Files.isRegularFile(file)) {
       return unusable(Files.exists(file) ? "it is not a regular file" : "it does not exist");

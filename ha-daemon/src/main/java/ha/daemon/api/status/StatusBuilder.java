@@ -357,7 +357,7 @@ public record StatusBuilder(ApiView situation) {
         .map(problem -> problem.withTimes(Optional.of(fence.orderedAt()), Optional.empty()));
   }
 
-  /** A fence retries its devices for a long time before it fails, so the status does not wait. */
+  /** Reports failing devices immediately. The fence itself fails only after many retries. */
   private Optional<StatusProblem> failingDevices(NodeName node) {
     return fenceView()
         .flatMap(view -> view.blocker(node))

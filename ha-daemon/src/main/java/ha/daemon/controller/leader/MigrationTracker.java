@@ -95,8 +95,8 @@ final class MigrationTracker {
   private void update(VmMigration migration, ClusterRecord record, Step step) {
     Optional<VmMigration> next = next(migration, record).map(this::liveUnlessShuttingDown);
     change(migration, next, step);
-    // The preview of a standby shows no stop of a VM that is still arriving on that node.
-    // A new leader may know only an earlier phase of a migration that has succeeded.
+    // If the VM must leave its target, migrate it back: the standby's preview showed no stop.
+    // Check after every phase, because a new leader may not know that the migration succeeded.
     if (next.isEmpty() && migration.holdsLock()) {
       VmMigration back =
           new VmMigration(
