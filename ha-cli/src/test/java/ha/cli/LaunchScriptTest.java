@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the launch flags of hactl and had, with a fake Java that only creates startup caches. */
+/** Tests the launch flags of hactl and had, mostly with a fake Java that creates startup caches. */
 class LaunchScriptTest {
   private static final String TWO_STARTS =
       """
@@ -87,6 +87,25 @@ class LaunchScriptTest {
   @Test
   void placeWithASpaceLeavesNothingButFlags() throws Exception {
     assertThat(flags("my ha", "one")).allMatch(word -> word.startsWith("-X"));
+  }
+
+  /** A warning, for example on a host without huge pages, would corrupt JSON and YAML output. */
+  @Test
+  void theJvmPrintsNoWarningToTheOutputOfHactl() throws Exception {
+    Path errors = directory.resolve("errors");
+    ProcessBuilder builder =
+        shell("cp -r ../bin \"$1\" && exec sh \"$1/bin/hactl\" import", home("ha"), "")
+            .redirectErrorStream(false)
+            .redirectError(errors.toFile());
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("HA_CACHE", "off");
+    builder.environment().put("HACTL_OPTS", "-Xmx768m -Xmn900m"); // This causes a warning.
+    Process process = builder.start();
+
+    assertThat(process.inputReader().lines()).isEmpty();
+    process.waitFor();
+    // The real JVM has started, and has not found the program in the empty JAR.
+    assertThat(errors).content().contains("ClassNotFoundException: ha.cli.Hactl");
   }
 
   /** Otherwise, the first "hactl status | less" would hang until the cache is built. */
