@@ -7,6 +7,7 @@ import ha.api.Endpoints;
 import ha.api.OrderAccepted;
 import ha.api.OutageReport;
 import ha.api.PlanSummary;
+import ha.api.ProgressPage;
 import ha.api.ResourceStatus;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -62,6 +63,16 @@ class MigrationOutcomeTest extends CommandTest {
         .contains("✖ web was restarted on bob instead of being migrated live: node alice was lost")
         .containsOnlyOnce("restarted");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
+  }
+
+  @Test
+  void aTimeoutDoesNotHideTheRestart() {
+    requestCauses("migrate", "web", Outage.Cause.NODE_LOST);
+    daemon().on(Endpoints.PROGRESS, _ -> new ProgressPage("7.41", false, false, List.of()));
+
+    Run run = run().width(200).hactl("migrate", "web", "--to", "bob", "--timeout", "50ms");
+
+    assertThat(run.out()).contains("web was restarted on bob", "not finished after 50 ms");
   }
 
   @Test

@@ -185,14 +185,7 @@ public final class RequestRunner {
     }
     Duration took = Duration.ofNanos(System.nanoTime() - began);
     ClusterStatus status = session.status();
-    Verdict verdict =
-        settled
-            ? migrations.check(test.of(status), session)
-            : new Verdict(
-                false,
-                "not finished after "
-                    + Times.rough(options.timeout())
-                    + "; the cluster continues with the request");
+    Verdict verdict = migrations.check(settled ? test.of(status) : timedOut(), session);
     List<StatusProblem> left =
         status.problems().stream()
             .filter(p -> p.severity() == Severity.ERROR || verdict.causes().contains(p))
@@ -207,6 +200,12 @@ public final class RequestRunner {
       context.print(page);
     }
     return code;
+  }
+
+  private Verdict timedOut() {
+    String time = Times.rough(options.timeout());
+    return new Verdict(
+        false, "not finished after " + time + "; the cluster continues with the request");
   }
 
   /** Prints the outcome of a request, and returns the exit code. */
