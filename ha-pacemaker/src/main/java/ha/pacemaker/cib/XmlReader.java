@@ -166,10 +166,23 @@ final class XmlReader extends DefaultHandler {
     if (cursor.isAt("<!DOCTYPE")) {
       return unreadable("a DOCTYPE declaration is not allowed");
     }
-    String reason = String.valueOf(cause.getMessage());
+    String reason = advice() + cause.getMessage();
     return cause instanceof SAXParseException at && at.getLineNumber() > 0
         ? unreadable(at.getLineNumber(), at.getColumnNumber(), reason)
         : unreadable(reason);
+  }
+
+  /** The parser's own messages do not explain the common mistakes in copying a file. */
+  private String advice() {
+    if (!text.stripLeading().startsWith("<")) {
+      return "remove the text before the XML, such as a shell prompt: ";
+    }
+    for (XmlElement root : open.getLast().children()) {
+      if (open.contains(root) && !text.contains("</" + root.name())) {
+        return "the file may be incomplete, because </" + root.name() + "> is missing: ";
+      }
+    }
+    return "";
   }
 
   private IllegalArgumentException unreadable(String reason) {

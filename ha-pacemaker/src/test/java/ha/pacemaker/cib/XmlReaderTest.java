@@ -18,6 +18,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the elements and their positions with the results of the JDK's StAX parser. */
@@ -132,6 +133,21 @@ class XmlReaderTest {
   void aDocumentTypeIsReportedWithItsPosition(String xml) {
     assertThatThrownBy(() -> XmlReader.read("x", xml.getBytes(StandardCharsets.UTF_8)))
         .hasMessage("x:2:1: not readable as XML: a DOCTYPE declaration is not allowed");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          <cib><nodes><node id=          | the file may be incomplete, because </cib> is missing
+          <cib><nodes/>                  | the file may be incomplete, because </cib> is missing
+          alice# cibadmin -Q <cib></cib> | remove the text before the XML, such as a shell prompt
+          """)
+  void commonCopyingMistakesAreExplained(String xml, String advice) {
+    assertThatThrownBy(() -> XmlReader.read("x", xml.getBytes(StandardCharsets.UTF_8)))
+        .hasMessageStartingWith("x:1:")
+        .hasMessageContaining(advice);
   }
 
   @Test
