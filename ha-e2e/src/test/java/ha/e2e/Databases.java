@@ -1,8 +1,6 @@
 package ha.e2e;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -28,15 +26,9 @@ final class Databases {
   static Databases create(Site site) throws IOException {
     try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
       Path newest = versions.sorted().reduce((first, last) -> last).orElseThrow();
-      Databases both = new Databases(site, newest.resolve("bin"), freePort());
+      Databases both = new Databases(site, newest.resolve("bin"), ServerPorts.next("127.77.5.1"));
       both.create();
       return both;
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.77.5.1"))) {
-      return free.getLocalPort();
     }
   }
 

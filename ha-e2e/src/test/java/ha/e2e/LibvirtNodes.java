@@ -63,7 +63,7 @@ record LibvirtNodes(Site site) {
       Tool.mustRun("", "ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key.toString());
       Files.writeString(file("known_hosts"), "* " + Files.readString(file("ssh-key.pub")));
     }
-    int port = Site.freeTcpPort();
+    int port = ServerPorts.next(Site.WEB_ADDRESS);
     Files.writeString(
         file("sshd_config-" + node),
         """

@@ -8,9 +8,6 @@ import ha.membership.links.LinksException;
 import ha.model.NodeName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -82,9 +79,9 @@ record Site(
           new Site(
               Files.createTempDirectory("ha-e2e-").toRealPath(),
               NAMES.subList(0, count),
-              freeUdpPort("127.77.1.1"),
-              Stream.generate(() -> freeUdpPort("127.77.3.1")).limit(count).toList(),
-              freeTcpPort(),
+              ServerPorts.next("127.77.1.1"),
+              Stream.generate(() -> ServerPorts.next("127.77.3.1")).limit(count).toList(),
+              ServerPorts.next(WEB_ADDRESS),
               fencing);
       site.prepare();
       return site;
@@ -312,20 +309,6 @@ record Site(
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot delete " + directory, e);
-    }
-  }
-
-  private static int freeUdpPort(String address) {
-    try (DatagramSocket socket = new DatagramSocket(0, InetAddress.ofLiteral(address))) {
-      return socket.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  static int freeTcpPort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral(WEB_ADDRESS))) {
-      return socket.getLocalPort();
     }
   }
 }
