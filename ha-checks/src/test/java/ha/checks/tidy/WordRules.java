@@ -41,6 +41,7 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               Pattern.compile("lab/make-cib|lab/(peer|vm/stack)/pacemaker\\.py"),
               // Files that use the word of ip(8) for the bridge of an interface.
               Pattern.compile("lab/(nslab/network|vm/stack/wire_bridges)\\.py"),
+              Pattern.compile("lab/vm/xen-scripts/vif-bridge"),
               Pattern.compile(".*/FenceSuccessor\\.java"),
               // The name of a mount propagation type in unshare(1).
               Pattern.compile("ha-storage/.*/RestoreRunner\\.java"),
