@@ -103,6 +103,22 @@ final class HandoverTest {
     assertThat(operations).startsWith("stop", "start", "migrate_to");
   }
 
+  @Test
+  void aVmThatWasMovedWithoutATargetFailsOverToItsFormerNode() {
+    ScriptedCluster cluster = new ScriptedCluster(1, 2, BlueprintWriter::withVolume);
+    Machine source = hostOfVm(cluster);
+    Machine target = cluster.world.machine(source.index() + 1);
+    Order move = new Order.MigrateOrder(VM, Optional.empty(), Optional.empty(), "");
+    assertThat(cluster.ask(Endpoints.ORDER, new OrderRequest(move)).succeeded()).isTrue();
+    cluster.await("the migration", () -> !source.instance("vm").isUp());
+
+    target.breakDown();
+    cluster.pacer.advance(Duration.ofMinutes(1));
+
+    assertThat(source.instance("vm").isUp()).isTrue();
+    assertThat(cluster.verdict.violation()).isEmpty();
+  }
+
   private static Machine hostOfVm(ScriptedCluster cluster) {
     return cluster.world.machines().stream()
         .filter(machine -> machine.instance("vm").isUp())

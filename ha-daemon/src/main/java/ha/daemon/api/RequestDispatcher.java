@@ -32,6 +32,7 @@ import ha.daemon.api.replica.CurrentReplicas;
 import ha.daemon.api.replica.ReplicaHandler;
 import ha.daemon.api.replica.WritingAlone;
 import ha.daemon.api.request.LeaderlessRequests;
+import ha.daemon.api.request.MoveTarget;
 import ha.daemon.api.request.OperatorRequestHandler;
 import ha.daemon.api.request.PromisedMigrations;
 import ha.daemon.api.status.FenceHistoryBuilder;
@@ -274,8 +275,8 @@ final class RequestDispatcher {
       return new LeaderlessRequests(s, author).take(order);
     }
     Definitions definitions = s.definitions().orElseThrow(() -> noConfiguration(Kind.REFUSED));
-    return PromisedMigrations.addTo(
-        new OperatorRequestHandler(s, definitions, author).take(order), request, s, decider);
+    CallResult.ToCommit accepted = new OperatorRequestHandler(s, definitions, author).take(order);
+    return PromisedMigrations.addTo(MoveTarget.addTo(accepted, s, decider), request, s, decider);
   }
 
   private CallResult preview(Order order, String author, ApiView s) throws Refusal {
