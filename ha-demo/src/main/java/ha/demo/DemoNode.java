@@ -1,5 +1,7 @@
 package ha.demo;
 
+import static java.util.stream.Collectors.toSet;
+
 import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.PowerSwitch;
 import ha.fencing.ipmi.sim.SimulatedBmc;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -108,15 +111,17 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
       booting = null;
     }
     look();
-    List<ProcessHandle> all = alive();
-    all.forEach(ProcessHandle::destroyForcibly);
-    killHolder();
-    all.forEach(DemoNode::awaitEnd);
+    kill(alive());
     // Also kill the children that a dying process has just started.
-    alive().forEach(ProcessHandle::destroyForcibly);
-    alive().forEach(DemoNode::awaitEnd);
+    kill(alive());
+    kill(orphanedServices());
     processes.clear();
     on = false;
+  }
+
+  private static void kill(List<ProcessHandle> all) {
+    all.forEach(ProcessHandle::destroyForcibly);
+    all.forEach(DemoNode::awaitEnd);
   }
 
   @Override
@@ -166,24 +171,19 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   }
 
   /**
-   * Kills an orphaned service that still has the lock. It may have started just before its daemon
-   * died, and so was never recorded.
+   * Finds the instances of the demo's service whose daemon has exited. A service that started just
+   * before that was never recorded.
    */
-  private void killHolder() {
-    for (String pid : directory.sharedLines("holder")) {
-      if (pid.matches("[0-9]{1,18}")) {
-        ProcessHandle.of(Long.parseLong(pid))
-            .filter(p -> p.parent().map(parent -> parent.pid() == 1).orElse(true))
-            .filter(p -> p.info().arguments().filter(this::holds).isPresent())
-            .ifPresent(p -> {
-              p.destroyForcibly();
-              awaitEnd(p);
-            });
-      }
-    }
+  private List<ProcessHandle> orphanedServices() {
+    List<ProcessHandle> services =
+        ProcessHandle.allProcesses()
+            .filter(p -> p.info().arguments().filter(this::isService).isPresent())
+            .toList();
+    Set<ProcessHandle> supervised = ProcessHandle.current().descendants().collect(toSet());
+    return services.stream().filter(service -> !supervised.contains(service)).toList();
   }
 
-  private boolean holds(String[] arguments) {
+  private boolean isService(String[] arguments) {
     return List.of(arguments)
         .containsAll(List.of(WebService.class.getName(), directory.shared().toString()));
   }

@@ -39,7 +39,6 @@ public final class WebService {
         System.exit(DOUBLE_START);
       }
       append(shared.resolve("starts"), pid + "\n");
-      Files.writeString(shared.resolve("holder"), Long.toString(pid));
       serve(args[0], Integer.parseInt(args[1]), pid);
     }
   }
