@@ -184,7 +184,8 @@ class FenceTestTest extends CommandTest {
     assertThat(run.out())
         .contains("✔ bob was powered off by bob-bmc in 900 ms; the power-off was confirmed")
         .contains("proved by a real fencing operation; power-off latency 2.1 s")
-        .contains("▲ fence-delay 2s is too short");
+        .contains("▲ fence-delay 2s is too short")
+        .doesNotContain("--power-cycle");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(daemon().received(OrderRequest.class))
         .extracting(OrderRequest::order)

@@ -22,8 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The output of {@code hactl fence test}. */
-record FenceChecksView(FenceChecks checks) {
+/**
+ * The output of {@code hactl fence test}.
+ *
+ * @param powerCycle whether the command has the option {@code --power-cycle}
+ */
+record FenceChecksView(FenceChecks checks, boolean powerCycle) {
 
   /** Prints the result of a test without a power cycle. */
   void onto(Page page) {
@@ -104,22 +108,19 @@ record FenceChecksView(FenceChecks checks) {
   private void identity(Page page, Check device) {
     String belongs = device.device() + " belongs to " + checks.node();
     String test =
-        "the device was never tested with a power cycle; to test it, run: hactl fence test "
-            + checks.node()
-            + " --power-cycle";
+        powerCycle
+            ? ""
+            : "; the device was never tested with a power cycle; to test it, run: hactl fence test "
+                + checks.node()
+                + " --power-cycle";
     Optional<Duration> latency = device.identity().flatMap(FenceIdentity::latency);
     String took = latency.map(d -> "; power-off latency " + Times.precise(d)).orElse("");
     switch (device.proof()) {
-      case UNPROVEN ->
-          page.add(Line.WARNING, "cannot tell whether " + belongs + took + "; " + test);
+      case UNPROVEN -> page.add(Line.WARNING, "cannot tell whether " + belongs + took + test);
       case GUID ->
           page.add(
               Line.GOOD,
-              belongs
-                  + " according to the system GUID that the device reports"
-                  + took
-                  + "; "
-                  + test);
+              belongs + " according to the system GUID that the device reports" + took + test);
       case REAL_FENCE ->
           page.add(Line.GOOD, belongs + ", as proved by a real fencing operation" + took);
       case NOT_NEEDED -> {}

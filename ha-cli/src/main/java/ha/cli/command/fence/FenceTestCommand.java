@@ -134,7 +134,7 @@ final class FenceTestCommand implements Callable<Integer> {
   }
 
   private void show(FenceChecks checks) {
-    context.show(checks, new FenceChecksView(checks)::onto);
+    context.show(checks, new FenceChecksView(checks, powerCycle)::onto);
   }
 
   private int switchOffAndOn(RequestRunner runner, FenceChecks before) {
@@ -148,7 +148,7 @@ final class FenceTestCommand implements Callable<Integer> {
             after -> ended(runner, earlier));
     if (code == ExitCode.OK && options.waits() && !context.json()) {
       FenceChecks after = measured(runner, before);
-      context.show(after, page -> new FenceChecksView(after).resultOnto(page, before));
+      context.show(after, page -> new FenceChecksView(after, powerCycle).resultOnto(page, before));
     }
     return code;
   }
@@ -160,7 +160,8 @@ final class FenceTestCommand implements Callable<Integer> {
             .anyMatch(c -> c.identity().isPresent() && c.proof() != Proof.NOT_NEEDED);
     long end = System.nanoTime() + (expected ? TO_RECORD.toNanos() : 0);
     FenceChecks now = checks(runner);
-    while (new FenceChecksView(now).measuredSince(before).isEmpty() && System.nanoTime() < end) {
+    while (new FenceChecksView(now, powerCycle).measuredSince(before).isEmpty()
+        && System.nanoTime() < end) {
       LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
       now = checks(runner);
     }
