@@ -10,10 +10,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks the references to the manual that are not Markdown links. */
+/** Checks the references to and from the manual that {@link LinksRule} does not cover. */
 class ManualLinksTest {
   private static final Project PROJECT = Project.thisOne();
   private static final Pattern PAGE = Pattern.compile("(?<![\\w/])docs/[\\w/-]+\\.md");
+  private static final Pattern SOURCE_LINK =
+      Pattern.compile("]\\((\\.\\./)+(bin|lab|packaging|ha-[\\w-]+)/");
 
   private static List<String> releasedLinks() {
     return new ProjectFile(PROJECT.root(), "packaging/released-links")
@@ -40,6 +42,18 @@ class ManualLinksTest {
           assertThat(file.path()).isIn(released);
           assertThat(file.lines()).startsWith("# Page moved");
         });
+  }
+
+  /** The packages contain the manual, but not the sources or the labs. */
+  @Test
+  void userPagesLinkOnlyToPackagedFiles() {
+    assertThat(
+            PROJECT
+                .ending(".md")
+                .filter(file -> file.path().matches("docs/(?!development/)[^/]+/.+"))
+                .flatMap(file -> file.lines().stream()))
+        .isNotEmpty()
+        .noneMatch(line -> SOURCE_LINK.matcher(line).find());
   }
 
   @Test
