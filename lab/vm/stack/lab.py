@@ -43,7 +43,7 @@ cpuid = "host,rdtscp=0"
 DETECTION = int(os.environ.get("LAB_DETECTION", "8s").removesuffix("s"))
 EMULATION = f"detection: {DETECTION}s", "heartbeat: 1s", f"lease: {DETECTION * 5 // 6}s"
 
-# Multiplies the time limits of the core scenarios on a slow machine.
+# On a slow machine, multiplies the time limits of the lab, and the intervals and timeouts of the cluster's operations.
 SLOWDOWN = int(os.environ.get("LAB_SLOWDOWN", "1"))
 
 # Which of config-examples runs on which file system.
@@ -58,8 +58,17 @@ SETTINGS = {
 }
 
 
+def slow_down(configuration: str) -> str:
+    """Every monitor starts processes, so frequent monitors alone can saturate an emulated CPU."""
+    if SLOWDOWN == 1:
+        return configuration
+    # The example's file system has the default monitor.
+    explicit = configuration.replace("      stop: {timeout: 60s}\n", "      stop: {timeout: 60s}\n      monitor: {interval: 10s}\n")
+    return re.sub(r"(?<![-\w])(interval|timeout): (\d+)", lambda found: f"{found[1]}: {int(found[2]) * SLOWDOWN}", explicit)
+
+
 def definitions(variant=MISSION):
-    text = (layout.PROJECT / "config-examples" / f"{variant}.yaml").read_text()
+    text = slow_down((layout.PROJECT / "config-examples" / f"{variant}.yaml").read_text())
     if "cluster: {" in text:
         text = text.replace("cluster: {", f"cluster: {{{', '.join(EMULATION)}, ", 1)
     else:
@@ -71,7 +80,7 @@ def definitions(variant=MISSION):
 
 class Lab:
     machine_type = Machine
-    guest_boot_timeout = 420  # seconds
+    guest_boot_timeout = 420 * SLOWDOWN  # seconds
 
     def __init__(self, say):
         layout.RUN.mkdir(parents=True, exist_ok=True)

@@ -8,6 +8,7 @@ import shutil
 import time
 
 from stack import layout
+from stack.machine import LabError
 
 RECORDS = "records"
 AT = "at"  # when it was, by the clock that the records are told with
@@ -54,13 +55,15 @@ def back(lab, place):
 
 def rest(lab):
     """Stops both at a moment at which neither is inside a machine: QEMU 7.2 does not write down all of that state."""
-    while True:
+    deadline = time.monotonic() + 300
+    while time.monotonic() < deadline:
         for node in lab.each():
             node.qmp("stop")
         if all("HLT=1" in node.qmp("human-monitor-command", **{"command-line": "info registers"}) for node in lab.each()):
             return
         go_on(lab)
         time.sleep(0.05)
+    raise LabError("the hosts were never idle at the same time, so they cannot be saved; on a slow machine, set LAB_SLOWDOWN")
 
 
 def go_on(lab):

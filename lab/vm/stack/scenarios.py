@@ -59,13 +59,27 @@ def whole(run, seconds, homes=HOME):
 def running(run):
     """The cluster as cold-start leaves it: from the moment that was kept, or begun."""
     place = run.lab.mission()
-    if moment.kept(place):
+    if SLOWDOWN > 1:
+        reuse_or_begin(run)
+    elif moment.kept(place):
         moment.back(run.lab, place)
         run.lab.variant = MISSION
         run.say("the mission goes on from where it was kept")
     else:
         begin(run)
         moment.keep(run.lab, place)
+
+
+def reuse_or_begin(run):
+    """Hosts on a slow machine are never idle, so they cannot be saved. The previous scenario's cluster continues instead."""
+    lab = run.lab
+    if lab.variant not in (None, MISSION) or not all(node.pid() for node in lab.each()) or not all(map(records.latest, DOMAINS)):
+        begin(run)
+        return
+    if lab.variant is None:  # left running by --keep
+        lab.variant = MISSION
+        lab.together(lambda node: lab.settle(node, since="0"))
+    whole(run, 60, {})
 
 
 def begin(run, variant=MISSION, homes=HOME):
@@ -149,7 +163,7 @@ def cold_start(run):
         if "Primary/Primary" not in state or "UpToDate/UpToDate" not in state:
             raise LabError(f"DRBD on {node.name}: {state}")
     record(run, "all runs")
-    if not moment.kept(lab.mission()):
+    if SLOWDOWN == 1 and not moment.kept(lab.mission()):
         moment.keep(lab, lab.mission())
         run.say("kept, for the scenarios that go on from here")
 

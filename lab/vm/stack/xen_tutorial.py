@@ -7,7 +7,7 @@ from typing import Protocol
 import tutorial
 
 from stack import layout, records
-from stack.lab import DOMAIN, EMULATION, Lab
+from stack.lab import DOMAIN, EMULATION, SLOWDOWN, Lab
 from stack.machine import LabError
 from stack.scenarios import is_up_again, scenario, writes
 
@@ -15,7 +15,7 @@ PAGE = layout.PROJECT / "docs/tutorials/xen-on-drbd.md"
 VM = "web"
 DEVICE = "/dev/drbd100"
 DISK_BYTES = 1 << 30
-TIMEOUT = 700  # seconds for one command
+TIMEOUT = 700 * SLOWDOWN  # seconds for one command
 
 # The lab's hosts differ from the reader's: another disk, less space and memory, an emulated
 # CPU, and a guest that boots directly from a kernel.
@@ -76,7 +76,7 @@ def boot_fresh_hosts(lab: Lab, xen: bool = True) -> None:
 
 def execute(lab: Lab, command: tutorial.Command, page: Path = PAGE) -> None:
     node = lab.nodes[command.host]
-    deadline = time.monotonic() + command.retry
+    deadline = time.monotonic() + command.retry * SLOWDOWN
     while True:
         # Lab.ask avoids a slow JVM start on the emulated CPU, but it cannot read the host's files.
         if command.text.startswith("hactl ") and "/etc/had/" not in command.text:
@@ -118,6 +118,8 @@ def xen_tutorial(run: Run) -> None:
     """The commands of the DRBD and Xen tutorial: a volume from blank disks, live migration, power loss, OCFS2."""
     steps = read_steps(PAGE, SUBSTITUTIONS)
     boot_fresh_hosts(run.lab)
+    if SLOWDOWN > 1:
+        run.lab.replace_hotplug_scripts()
     for step in steps:
         if isinstance(step, tutorial.Action):
             perform(run, step)
