@@ -175,7 +175,7 @@ class Lab:
         """Waits until a node that was switched on again takes part by itself."""
         node = self.nodes[name]
         self.settle(node)
-        self.wait(f"had runs on {name}", lambda: node.run("systemctl is-active had", timeout=20)[0] == 0, 180 * SLOWDOWN, pause=2)
+        self.wait(f"had runs on {name}", lambda: node.run("systemctl is-active had", timeout=20)[0] == 0, 180 * SLOWDOWN, pause=2 * SLOWDOWN)
 
     def begin(self, variant=MISSION):
         """All is as after the installation: prepared disks, machines switched on, no daemon yet."""

@@ -146,7 +146,7 @@ def in_step(run, survivor, victim):
         whole_volume = "UpToDate/UpToDate" in run.lab.nodes[survivor].run("cat /proc/drbd", timeout=20)[1]
         return whole_volume and run.lab.nodes[victim].run("mountpoint -q /srv/xen", timeout=20)[0] == 0
 
-    run.lab.wait(f"{victim} is in step again", so, 420 * SLOWDOWN, pause=2)
+    run.lab.wait(f"{victim} is in step again", so, 420 * SLOWDOWN, pause=2 * SLOWDOWN)
     run.say(f"{victim} is in step again, and has the file system")
 
 
