@@ -14,6 +14,7 @@ import ha.model.ledger.OperatorOverride.Move;
 import ha.model.plan.Decision.Kind;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,11 +45,11 @@ public final class MoveTarget {
 
   private static OverrideSet withTarget(OverrideSet ban, Move move, ApiView view, Decider decider) {
     Plan planned = planAfter(ban, view, decider);
-    Set<Placement> wanted = Set.copyOf(planned.placement());
+    Set<Placement> wanted = placements(planned);
     return targets(move.resource(), planned, view).stream()
         .map(node -> new Move(move.resource(), move.from(), Optional.of(node), move.expires()))
         .map(to -> new OverrideSet(ban.at(), to, ban.author(), ban.reason(), ban.job()))
-        .filter(set -> wanted.equals(Set.copyOf(planAfter(set, view, decider).placement())))
+        .filter(set -> wanted.equals(placements(planAfter(set, view, decider))))
         .findFirst()
         .orElse(ban);
   }
@@ -62,6 +63,10 @@ public final class MoveTarget {
         .flatMap(decision -> decision.to().stream())
         .distinct()
         .toList();
+  }
+
+  private static Set<Placement> placements(Plan plan) {
+    return new LinkedHashSet<>(plan.placement());
   }
 
   private static Plan planAfter(LedgerEntry entry, ApiView view, Decider decider) {
