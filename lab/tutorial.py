@@ -169,6 +169,7 @@ class Terminal:
         if self._pid == 0:
             try:
                 termios.tcsetwinsize(0, (50, 200))  # wide enough that hactl does not wrap the expected lines
+                signal.signal(signal.SIGINT, signal.SIG_DFL)  # A lab that runs in the background ignores Ctrl-C.
                 os.execvp(arguments[0], arguments)
             finally:
                 os._exit(127)
