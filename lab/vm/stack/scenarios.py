@@ -73,13 +73,10 @@ def running(run):
 def reuse_or_begin(run):
     """Hosts on a slow machine are never idle, so they cannot be saved. The previous scenario's cluster continues instead."""
     lab = run.lab
-    if lab.variant not in (None, MISSION) or not all(node.pid() for node in lab.each()) or not all(map(records.latest, DOMAINS)):
+    if lab.variant == MISSION and all(node.pid() for node in lab.each()) and all(map(records.latest, DOMAINS)):
+        whole(run, 60, {})
+    else:
         begin(run)
-        return
-    if lab.variant is None:  # left running by --keep
-        lab.variant = MISSION
-        lab.together(lambda node: lab.settle(node, since="0"))
-    whole(run, 60, {})
 
 
 def begin(run, variant=MISSION, homes=HOME):
