@@ -202,8 +202,7 @@ class Lab:
 
     def prepared(self):
         """The disks of freshly installed nodes; made once for each image."""
-        if not CPUINFO.exists():
-            self.learn_processor()
+        self.learn_processor()
         stamp = str((layout.IMAGE / "root.raw").stat().st_mtime_ns)
         place = PREPARED / stamp
         if not (place / "root.qcow2").exists():
@@ -217,6 +216,8 @@ class Lab:
 
     def learn_processor(self):
         """The first image lacks start-up caches, which depend on the nodes' processor: one says what it has, then it is made again."""
+        if CPUINFO.exists():
+            return
         self.say("what processor the nodes have; then the image again, with start-up caches for it")
         self.start_wire()
         self.alice.fresh_disks()
