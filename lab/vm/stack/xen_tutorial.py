@@ -31,6 +31,13 @@ SUBSTITUTIONS = {
         line for line in DOMAIN.format(name=VM).splitlines() if line.startswith(GUEST_BOOT)
     ),
 }
+# The tutorial relies on default timeouts, which a slow emulated CPU exceeds.
+LONG_TIMEOUT = f"{10 * SLOWDOWN}min"
+SLOW_SUBSTITUTIONS = {
+    "\nnodes:\n": f"\ndefaults:\n  operations: {{timeout: {LONG_TIMEOUT}}}\n\nnodes:\n",
+    "live-migration=true --yes": f"live-migration=true --timeout {LONG_TIMEOUT} --yes",
+    "--to bob --timeout 10min": f"--to bob --timeout {LONG_TIMEOUT}",
+}
 
 
 class Run(Protocol):
@@ -58,7 +65,7 @@ def read_steps(page: Path, substitutions: dict[str, str]) -> list[tutorial.Comma
 def boot_fresh_hosts(lab: Lab, xen: bool = True) -> None:
     lab.end()
     lab.variant = None  # The checks for the example configurations expect three VMs.
-    lab.prepared()  # Makes sure that the image has its start-up caches.
+    lab.learn_processor()  # Makes sure that the image has its start-up caches.
     layout.RECORDS.write_text("")
     lab.start_wire()
     for node in lab.each():
@@ -116,7 +123,7 @@ def check_records(run: Run, offset: int = 0) -> None:
 
 def xen_tutorial(run: Run) -> None:
     """The commands of the DRBD and Xen tutorial: a volume from blank disks, live migration, power loss, OCFS2."""
-    steps = read_steps(PAGE, SUBSTITUTIONS)
+    steps = read_steps(PAGE, SUBSTITUTIONS | (SLOW_SUBSTITUTIONS if SLOWDOWN > 1 else {}))
     boot_fresh_hosts(run.lab)
     if SLOWDOWN > 1:
         run.lab.replace_hotplug_scripts()
