@@ -21,6 +21,7 @@
     <module>ha-model</module>
     <module>ha-vm</module>
     <module>ha-posix</module>
+    <module>ha-host</module>
     <module>ha-policy-engine</module>
     <module>ha-membership</module>
     <module>ha-agents</module>
@@ -89,6 +90,7 @@
       <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-vm</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ha</groupId><artifactId>ha-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-policy-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-membership</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId><version>${project.version}</version></dependency>

@@ -20,6 +20,7 @@
     <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-fencing</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-host</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-storage</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-setup</artifactId></dependency>

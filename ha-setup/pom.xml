@@ -13,6 +13,7 @@
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-host</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-membership</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId></dependency>

@@ -14,6 +14,7 @@
     <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-vm</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-host</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
