@@ -1,4 +1,5 @@
 package ha.vm;
+import ha.pacemaker.cib.XmlElement;
 
 import ha.model.ResourceId;
 import ha.model.Sizes;
@@ -72,11 +73,11 @@ public final class InlineVms {
     if (vm.hypervisor() == HypervisorType.XEN) {
       return text.replaceFirst("device_model_args_.*\n", "");
     }
-    DomainElement domain = DomainElement.parse(text);
+    XmlElement domain = XmlElement.parseEditable(text);
     remove(
         domain,
         element ->
-            List.of("metadata", "controller", "memballoon", "address").contains(element.name));
+            List.of("metadata", "controller", "memballoon", "address").contains(element.name()));
     return domain.xml();
   }
 
@@ -114,11 +115,11 @@ public final class InlineVms {
   }
 
   private static VmRecord fromXml(ResourceId name, String definition, ManagedVolume volume) {
-    DomainElement domain = DomainElement.parse(definition);
+    XmlElement domain = XmlElement.parseEditable(definition);
     String iso =
         domain
-            .all("devices/disk")
-            .filter(disk -> "cdrom".equals(disk.attributes.get("device")))
+            .all("devices/disk").stream()
+            .filter(disk -> "cdrom".equals(disk.attributes().get("device")))
             .map(disk -> disk.attribute("source", "file"))
             .findFirst()
             .orElse("");
@@ -126,9 +127,9 @@ public final class InlineVms {
         spec(
             name,
             volume,
-            domain.attributes.getOrDefault("type", ""),
-            domain.text("memory"),
-            domain.text("vcpu"),
+            domain.attributes().getOrDefault("type", ""),
+            domain.text("memory").orElse(""),
+            domain.text("vcpu").orElse(""),
             domain.attribute("devices/interface/source", "bridge"),
             iso);
     String machine = domain.attribute("os/type", "machine");
@@ -138,7 +139,7 @@ public final class InlineVms {
     return record(
         name,
         spec,
-        new VmPlatform(machine, valid("cpu-model", domain.text("cpu/model")), List.of()),
+        new VmPlatform(machine, valid("cpu-model", domain.text("cpu/model").orElse("")), List.of()),
         volume);
   }
 
@@ -200,16 +201,16 @@ public final class InlineVms {
   private static List<String> settings(String definition) {
     Stream<String> settings;
     if (isXml(definition)) {
-      DomainElement domain = DomainElement.parse(definition);
+      XmlElement domain = XmlElement.parseEditable(definition);
       // Older definitions do not disable MPX, but QEMU's CPU models do not have it anyway.
       remove(
           domain,
           e ->
-              List.of("title", "description").contains(e.name)
-                  || e.attributes.equals(Map.of("policy", "disable", "name", "mpx")));
+              List.of("title", "description").contains(e.name())
+                  || e.attributes().equals(Map.of("policy", "disable", "name", "mpx")));
       settings =
-          domain.children.stream()
-              .flatMap(e -> e.name.equals("devices") ? e.children.stream() : Stream.of(e))
+          domain.children().stream()
+              .flatMap(e -> e.name().equals("devices") ? e.children().stream() : Stream.of(e))
               .map(element -> element.xml().replaceAll("\n *", ""));
     } else {
       settings = definition.lines().map(line -> line.replaceAll("#.*|\\s", ""));
@@ -219,8 +220,8 @@ public final class InlineVms {
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  private static void remove(DomainElement parent, Predicate<DomainElement> unwanted) {
-    parent.children.removeIf(unwanted);
-    parent.children.forEach(child -> remove(child, unwanted));
+  private static void remove(XmlElement parent, Predicate<XmlElement> unwanted) {
+    parent.children().removeIf(unwanted);
+    parent.children().forEach(child -> remove(child, unwanted));
   }
 }

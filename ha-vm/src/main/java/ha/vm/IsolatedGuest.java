@@ -1,4 +1,5 @@
 package ha.vm;
+import ha.pacemaker.cib.XmlElement;
 
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.HypervisorType;
@@ -26,7 +27,7 @@ public record IsolatedGuest(VmRecord vm) {
     return vm.spec()
         .value(VmSpec.RAW)
         .filter(
-            raw -> DomainElement.parse("<raw>" + raw + "</raw>").all("os").findAny().isPresent())
+            raw -> XmlElement.parseEditable("<raw>" + raw + "</raw>").first("os").isPresent())
         .map(_ -> "its setting 'raw' changes the firmware");
   }
 

@@ -1,4 +1,5 @@
 package ha.vm;
+import ha.pacemaker.cib.XmlElement;
 
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
@@ -171,13 +172,13 @@ final class LibvirtRenderer implements VmRenderer {
         .formatted(port);
   }
 
-  private static List<DomainElement> raw(VmRecord vm) {
-    DomainElement raw =
-        DomainElement.parse("<raw>" + vm.spec().value(VmSpec.RAW).orElse("") + "</raw>");
+  private static List<XmlElement> raw(VmRecord vm) {
+    XmlElement raw =
+        XmlElement.parseEditable("<raw>" + vm.spec().value(VmSpec.RAW).orElse("") + "</raw>");
     if (!raw.text().isEmpty()) {
       throw new IllegalArgumentException("it has text outside of an element");
     }
-    return raw.children;
+    return raw.children();
   }
 
   @Override
@@ -194,8 +195,8 @@ final class LibvirtRenderer implements VmRenderer {
     try {
       return raw(vm).stream()
           .filter(element ->
-              RESERVED.contains(element.name) || (element.name.equals("os") && vm.spec().isUefi()))
-          .map(element -> "the cluster writes <" + element.name + "> itself; remove it from 'raw'")
+              RESERVED.contains(element.name()) || (element.name().equals("os") && vm.spec().isUefi()))
+          .map(element -> "the cluster writes <" + element.name() + "> itself; remove it from 'raw'")
           .toList();
     } catch (IllegalArgumentException e) {
       return List.of("'raw' is not valid XML: " + e.getMessage());
@@ -204,27 +205,27 @@ final class LibvirtRenderer implements VmRenderer {
 
   @Override
   public String definition(VmRecord vm) {
-    DomainElement domain = DomainElement.parse(generated(vm));
+    XmlElement domain = XmlElement.parseEditable(generated(vm));
     merge(domain, raw(vm));
-    if (domain.children.stream().anyMatch(element -> element.name.startsWith("qemu:"))) {
-      domain.attributes.put("xmlns:qemu", "http://libvirt.org/schemas/domain/qemu/1.0");
+    if (domain.children().stream().anyMatch(element -> element.name().startsWith("qemu:"))) {
+      domain.attributes().put("xmlns:qemu", "http://libvirt.org/schemas/domain/qemu/1.0");
     }
     return domain.xml();
   }
 
   /** A raw element replaces the generated one with its name, but most devices are added. */
-  private static void merge(DomainElement parent, List<DomainElement> raw) {
-    List<DomainElement> added = new ArrayList<>();
-    for (DomainElement element : raw) {
-      if (parent.name.equals("domain") && MERGED.contains(element.name)) {
-        merge(parent.all(element.name).findFirst().orElseThrow(), element.children);
+  private static void merge(XmlElement parent, List<XmlElement> raw) {
+    List<XmlElement> added = new ArrayList<>();
+    for (XmlElement element : raw) {
+      if (parent.name().equals("domain") && MERGED.contains(element.name())) {
+        merge(parent.first(element.name()).orElseThrow(), element.children());
       } else {
-        boolean replaces = !parent.name.equals("devices") || SINGLE_DEVICES.contains(element.name);
-        parent.children.removeIf(old -> replaces && old.name.equals(element.name));
+        boolean replaces = !parent.name().equals("devices") || SINGLE_DEVICES.contains(element.name());
+        parent.children().removeIf(old -> replaces && old.name().equals(element.name()));
         added.add(element);
       }
     }
-    parent.children.addAll(added);
+    parent.children().addAll(added);
   }
 
   @Override
@@ -235,17 +236,17 @@ final class LibvirtRenderer implements VmRenderer {
   @Override
   public Optional<RunningVm> observe(String output) {
     try {
-      DomainElement domain = DomainElement.parse(output);
+      XmlElement domain = XmlElement.parseEditable(output);
       SortedMap<String, String> devices = new TreeMap<>();
-      StartSettings started = StartSettings.in(domain.text("metadata/ha:vm"));
+      StartSettings started = StartSettings.in(domain.text("metadata/ha:vm").orElse(""));
       boolean sata = new VmSpec(List.of(), List.of(), false, started.values()).hasSataDisks();
-      for (DomainElement disk : domain.all("devices/disk").toList()) {
+      for (XmlElement disk : domain.all("devices/disk")) {
         String target = disk.attribute("target", "dev");
         devices.put(
             sata ? SataPorts.address(target) : target,
             disk.attribute("source", "dev") + disk.attribute("source", "file"));
       }
-      for (DomainElement nic : domain.all("devices/interface").toList()) {
+      for (XmlElement nic : domain.all("devices/interface")) {
         devices.put(nic.attribute("mac", "address"), nic.attribute("source", "bridge"));
       }
       return Optional.of(new RunningVm(started.values(), devices));

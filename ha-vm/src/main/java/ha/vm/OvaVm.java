@@ -1,4 +1,5 @@
 package ha.vm;
+import ha.pacemaker.cib.XmlElement;
 
 import ha.model.vm.DiskImage;
 import java.io.IOException;
@@ -57,9 +58,9 @@ public record OvaVm(
             .filter(name -> name.toLowerCase(Locale.ROOT).endsWith(".ovf"))
             .findFirst()
             .orElseThrow(() -> new InvalidVmException("it contains no .ovf file"));
-    DomainElement envelope;
+    XmlElement envelope;
     try {
-      envelope = DomainElement.parse(archive.text(descriptor));
+      envelope = XmlElement.parseEditable(archive.text(descriptor));
     } catch (IllegalArgumentException e) {
       throw new InvalidVmException("it has invalid XML in " + descriptor + ": " + e.getMessage());
     }

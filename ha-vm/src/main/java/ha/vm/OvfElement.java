@@ -1,4 +1,5 @@
 package ha.vm;
+import ha.pacemaker.cib.XmlElement;
 
 import java.util.List;
 import java.util.Map;
@@ -9,14 +10,14 @@ import java.util.stream.Stream;
  * An element of an OVF descriptor. Namespace prefixes are ignored, because exporters differ in
  * them.
  */
-record OvfElement(DomainElement element) {
+record OvfElement(XmlElement element) {
 
   String name() {
-    return local(element.name);
+    return local(element.name());
   }
 
   List<OvfElement> children() {
-    return element.children.stream().map(OvfElement::new).toList();
+    return element.children().stream().map(OvfElement::new).toList();
   }
 
   /** The descendants at a path such as {@code References/File}. */
@@ -36,7 +37,7 @@ record OvfElement(DomainElement element) {
 
   /** An empty string if the attribute is absent. */
   String attribute(String name) {
-    return element.attributes.entrySet().stream()
+    return element.attributes().entrySet().stream()
         .filter(entry -> local(entry.getKey()).equals(name))
         .findFirst()
         .map(Map.Entry::getValue)

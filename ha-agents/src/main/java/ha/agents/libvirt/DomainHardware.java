@@ -1,4 +1,5 @@
 package ha.agents.libvirt;
+import ha.pacemaker.cib.XmlElement;
 
 import ha.vm.PendingChange;
 import java.io.IOException;
@@ -25,7 +26,7 @@ record DomainHardware(Map<String, String> settings, Map<String, String> writable
   private static final String CPUS = "CPUs";
 
   static DomainHardware of(DomainXml xml) {
-    LibvirtXml root = xml.root();
+    XmlElement root = xml.root();
     Map<String, String> settings = new TreeMap<>();
     Map<String, String> writable = new TreeMap<>();
     // With NUMA cells, libvirt calculates the size.
@@ -40,7 +41,7 @@ record DomainHardware(Map<String, String> settings, Map<String, String> writable
             .orElse("1"));
     settings.put("host devices", "" + root.all("devices/hostdev").size());
     Set<String> targets = new TreeSet<>();
-    for (LibvirtXml disk : root.all("devices/disk")) {
+    for (XmlElement disk : root.all("devices/disk")) {
       String target = String.join("", disk.attributes("target", "dev"));
       targets.add(target);
       if (List.of("disk", "lun").contains(disk.attribute("device").orElse("disk"))
@@ -62,7 +63,7 @@ record DomainHardware(Map<String, String> settings, Map<String, String> writable
     return values.sorted().reduce((one, next) -> one + " " + next).orElse(NONE);
   }
 
-  private static String source(LibvirtXml device, String... attributes) {
+  private static String source(XmlElement device, String... attributes) {
     return Stream.of(attributes)
         .flatMap(name -> device.attributes("source", name).stream())
         .findFirst()

@@ -1,4 +1,6 @@
 package ha.agents.libvirt;
+import ha.model.xml.InvalidXmlException;
+import ha.pacemaker.cib.XmlElement;
 
 import ha.vm.FirmwareXml;
 import java.io.IOException;
@@ -10,21 +12,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import javax.xml.stream.XMLStreamException;
 
 /** A domain's XML, as libvirt's "Domain XML format" describes it. */
-record DomainXml(String text, LibvirtXml root) {
+record DomainXml(String text, XmlElement root) {
   private static final String UNIT_PREFIXES = "kmgtpe";
   private static final Set<String> SHARED_FILE_SYSTEMS =
       Set.of("ocfs2", "gfs2", "nfs", "nfs4", "ceph", "cifs", "fuse.glusterfs");
 
-  static DomainXml parse(String text) throws XMLStreamException {
-    return new DomainXml(
-        text,
-        LibvirtXml.parse(text)
-            .first("domain")
-            .orElseThrow(() -> new XMLStreamException("the root element must be <domain>")));
-  }
+/** Throws {@link InvalidXmlException}. */
+static DomainXml parse(String text) {
+  XmlElement root = XmlElement.parse(text);
+  if (!root.name().equals("domain")) { throw new InvalidXmlException(0, "the root element must be <domain>"); }
+  return new DomainXml(text, root);
+}
 
   ManagedDomain domain(String name) {
     return new ManagedDomain(name, uuid(), memoryBytes(), number("vcpu").orElse(1L));

@@ -1,4 +1,5 @@
 package ha.agents.libvirt;
+import ha.model.xml.InvalidXmlException;
 
 import ha.agents.ActiveMark;
 import ha.agents.AgentCall;
@@ -26,7 +27,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import javax.xml.stream.XMLStreamException;
 
 /** Detects changes that were made with virsh, and records overlays in the cluster state. */
 final class ExternalChanges {
@@ -242,7 +242,7 @@ final class ExternalChanges {
   private static Optional<DomainXml> parse(String xml) {
     try {
       return Optional.of(DomainXml.parse(xml));
-    } catch (XMLStreamException e) {
+    } catch (InvalidXmlException e) {
       return Optional.empty();
     }
   }

@@ -1,4 +1,6 @@
 package ha.agents.libvirt;
+import ha.model.xml.InvalidXmlException;
+import ha.pacemaker.cib.XmlElement;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
@@ -17,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import javax.xml.stream.XMLStreamException;
 
 /**
  * Decides when a hung guest counts as failed. The cluster then restarts it like any failed
@@ -129,13 +130,13 @@ final class HungGuests {
       return false;
     }
     try {
-      return LibvirtXml.parse(virsh.read("dumpxml", uuid).orElse(""))
-          .all("domain/devices/channel/target")
+      return XmlElement.parse(virsh.read("dumpxml", uuid).orElse(""))
+          .all("devices/channel/target")
           .stream()
           .anyMatch(target ->
               target.attribute("name").equals(Optional.of(AGENT_CHANNEL))
                   && target.attribute("state").equals(Optional.of("connected")));
-    } catch (XMLStreamException e) {
+    } catch (InvalidXmlException e) {
       return false;
     }
   }

@@ -1,4 +1,5 @@
 package ha.agents.libvirt;
+import ha.model.xml.InvalidXmlException;
 
 import ha.agents.ActiveMark;
 import ha.agents.AgentCall;
@@ -40,7 +41,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.xml.stream.XMLStreamException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -403,9 +403,9 @@ public final class LibvirtAgent implements ResourceAgent {
     } catch (IOException | InvalidPathException e) {
       return new Seen.Unclear<>(
           new Failed(Kind.NOT_INSTALLED, "the domain's XML file cannot be read: " + e));
-    } catch (XMLStreamException e) {
-      String error = String.valueOf(e.getMessage()).replace('\n', ' ');
-      return new Seen.Unclear<>(AgentResult.invalid("the domain's XML is invalid: " + error));
+    } catch (InvalidXmlException e) {
+      
+      return new Seen.Unclear<>(AgentResult.invalid("the domain's XML is invalid: " + e.getMessage()));
     }
   }
 }

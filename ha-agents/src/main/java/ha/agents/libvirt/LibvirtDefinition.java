@@ -1,4 +1,7 @@
 package ha.agents.libvirt;
+import ha.model.xml.DomainText;
+import ha.model.xml.InvalidXmlException;
+import ha.pacemaker.cib.XmlElement;
 
 import ha.agents.vm.HypervisorState;
 import ha.agents.vm.VmDefinition;
@@ -12,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.xml.stream.XMLStreamException;
 
 /** A domain's XML, for {@code hactl vm}. */
 public final class LibvirtDefinition implements VmDefinition {
@@ -23,21 +25,15 @@ public final class LibvirtDefinition implements VmDefinition {
    *
    * @throws IllegalArgumentException if it is invalid
    */
-  public LibvirtDefinition(String text) {
-    try {
-      this.xml = DomainXml.parse(text);
-    } catch (XMLStreamException e) {
-      throw new IllegalArgumentException(String.valueOf(e.getMessage()).replace('\n', ' '), e);
-    }
-  }
+public LibvirtDefinition(String text) { this.xml = DomainXml.parse(text); }
 
   /** The line of the first syntax error, counted from the first line with text; 0 if none. */
   public static int malformedLine(String text) {
     try {
       DomainXml.parse(text);
       return 0;
-    } catch (XMLStreamException e) {
-      return e.getLocation() == null ? 0 : e.getLocation().getLineNumber();
+    } catch (InvalidXmlException e) {
+      return e.line();
     }
   }
 
@@ -81,9 +77,9 @@ public final class LibvirtDefinition implements VmDefinition {
 
   @Override
   public List<StartObstacle> requiredPaths() {
-    LibvirtXml root = xml.root();
+    XmlElement root = xml.root();
     List<StartObstacle> paths = new ArrayList<>();
-    for (LibvirtXml source : root.all("devices/disk/source")) {
+    for (XmlElement source : root.all("devices/disk/source")) {
       if (!source.attribute("startupPolicy").equals(Optional.of("optional"))) {
         source
             .attribute("file")
@@ -153,8 +149,8 @@ public final class LibvirtDefinition implements VmDefinition {
   private static List<String> bridgesOf(String network, Path root) {
     try {
       Path file = root.resolve("etc/libvirt/qemu/networks/" + network + ".xml");
-      return LibvirtXml.parse(TextFile.readAny(file)).attributes("network/bridge", "name");
-    } catch (IOException | XMLStreamException e) {
+      return XmlElement.parse(TextFile.readAny(file)).attributes("bridge", "name");
+    } catch (IOException | InvalidXmlException e) {
       return List.of(); // The start check reports a missing network.
     }
   }
@@ -216,3 +212,4 @@ public final class LibvirtDefinition implements VmDefinition {
     }
   }
 }
+

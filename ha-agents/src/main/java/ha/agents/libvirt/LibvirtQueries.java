@@ -1,4 +1,6 @@
 package ha.agents.libvirt;
+import ha.model.xml.InvalidXmlException;
+import ha.pacemaker.cib.XmlElement;
 
 import ha.agents.vm.HostQueries;
 import ha.agents.vm.HypervisorState;
@@ -7,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.xml.stream.XMLStreamException;
 
 /** Queries a libvirt daemon for a host check. */
 public record LibvirtQueries(HostQueries queries, String uri) {
@@ -34,9 +35,9 @@ public record LibvirtQueries(HostQueries queries, String uri) {
   private static boolean lacksKvm(String capabilities) {
     try {
       List<String> types =
-          LibvirtXml.parse(capabilities).attributes("capabilities/guest/arch/domain", "type");
+          XmlElement.parse(capabilities).attributes("guest/arch/domain", "type");
       return !types.isEmpty() && !types.contains("kvm");
-    } catch (XMLStreamException e) {
+    } catch (InvalidXmlException e) {
       return false;
     }
   }

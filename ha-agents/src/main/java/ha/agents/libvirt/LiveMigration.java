@@ -1,4 +1,5 @@
 package ha.agents.libvirt;
+import ha.model.xml.InvalidXmlException;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import javax.xml.stream.XMLStreamException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -149,7 +149,7 @@ final class LiveMigration {
       problems =
           new TargetCheck(source, target, DomainXml.parse(job.inspect()), scratch)
               .problems(domain, VmParameters.checksMemory(call));
-    } catch (XMLStreamException e) {
+    } catch (InvalidXmlException e) {
       return List.of("nothing was checked, because virsh dumpxml failed on this node");
     }
     // The target has answered by now, so only a firewall can keep the ports from answering.

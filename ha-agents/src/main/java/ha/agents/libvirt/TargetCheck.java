@@ -1,4 +1,6 @@
 package ha.agents.libvirt;
+import ha.pacemaker.cib.XmlElement;
+import ha.model.xml.InvalidXmlException;
 
 import ha.model.system.PrivateFiles;
 import ha.model.vm.HostReport;
@@ -10,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.xml.stream.XMLStreamException;
 
 /**
  * Checks that the target of a migration can run a domain, before the domain is touched.
@@ -110,7 +111,7 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
 
   private void checkNetworks(TargetAnswers answers, List<String> problems)
       throws InterruptedException {
-    for (LibvirtXml from : xml.root().all("devices/interface/source")) {
+    for (XmlElement from : xml.root().all("devices/interface/source")) {
       Optional<String> network = from.attribute("network");
       Optional<String> bridge = from.attribute("bridge");
       if (network.isPresent()) {
@@ -156,10 +157,10 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
 
   private static List<String> firmware(String capabilities) {
     try {
-      return LibvirtXml.parse(capabilities).all("domainCapabilities/os/loader/value").stream()
-          .map(LibvirtXml::text)
+      return XmlElement.parse(capabilities).all("os/loader/value").stream()
+          .map(XmlElement::text)
           .toList();
-    } catch (XMLStreamException e) {
+    } catch (InvalidXmlException e) {
       return List.of();
     }
   }
@@ -173,7 +174,7 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
   }
 
   private List<String> forThisHypervisor(String... command) {
-    LibvirtXml root = xml.root();
+    XmlElement root = xml.root();
     return Stream.of(
             Stream.of(command),
             root.attribute("type").map("--virttype="::concat).stream(),

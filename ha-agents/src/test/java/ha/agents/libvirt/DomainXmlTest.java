@@ -7,7 +7,6 @@ import ha.agents.libvirt.DomainStatus.Phase;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
-import javax.xml.stream.XMLStreamException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class DomainXmlTest {
   private static final String UUID = "3e3fce45-4f53-4fa7-bb32-11f34168b82b";
 
-  private static DomainXml domain(String body) throws XMLStreamException {
+  private static DomainXml domain(String body) {
     return DomainXml.parse(
         "<domain type='kvm'><name>web</name><uuid>" + UUID + "</uuid>" + body + "</domain>");
   }
@@ -35,12 +34,12 @@ final class DomainXmlTest {
           <memory unit='GB'>2</memory>    | 2000000000
           <memory>much</memory>           | 0
           """)
-  void readsMemoryInEveryUnit(String element, long bytes) throws XMLStreamException {
+  void readsMemoryInEveryUnit(String element, long bytes) {
     assertThat(domain(element).memoryBytes()).isEqualTo(bytes);
   }
 
   @Test
-  void normalizesTheUuidAndSurvivesADaemonRestart() throws XMLStreamException {
+  void normalizesTheUuidAndSurvivesADaemonRestart() {
     ManagedDomain domain =
         DomainXml.parse(
                 """
@@ -64,13 +63,12 @@ final class DomainXmlTest {
           <os firmware='efi'/>                                     | UEFI variables
           <os><loader type='pflash'>/code.fd</loader></os>         | UEFI variables
           """)
-  void refusesDomainsThatLoseStateInAFailover(String body, String problem)
-      throws XMLStreamException {
+  void refusesDomainsThatLoseStateInAFailover(String body, String problem) {
     assertThat(domain(body).problems("web")).singleElement().asString().contains(problem);
   }
 
   @Test
-  void requiresTheNameAndAUuid() throws XMLStreamException {
+  void requiresTheNameAndAUuid() {
     assertThat(DomainXml.parse("<domain><name>db</name></domain>").problems("web"))
         .satisfiesExactly(
             name -> assertThat(name).contains("is 'db', but the cluster expects 'web'"),
@@ -79,7 +77,7 @@ final class DomainXmlTest {
   }
 
   @Test
-  void uefiVariablesMustBeAbsentOrReplicated(@TempDir Path local) throws XMLStreamException {
+  void uefiVariablesMustBeAbsentOrReplicated(@TempDir Path local) {
     DomainXml stateless = domain("<os firmware='efi'><loader stateless='yes'/></os>");
     assertThat(stateless.problems("web")).isEmpty();
     assertThat(stateless.uefiStorageProblem()).isEmpty();

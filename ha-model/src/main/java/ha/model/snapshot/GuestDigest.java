@@ -1,23 +1,16 @@
 package ha.model.snapshot;
+import ha.model.xml.InvalidXmlException;
+import ha.pacemaker.cib.XmlElement;
 
 import ha.model.ResourceId;
 import ha.model.Sha256;
 import ha.model.definition.AgentRef;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.XlSettings;
-import java.io.StringReader;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.MissingResourceException;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 
 /**
  * A fingerprint of those parameters of a {@code libvirt} or {@code xen} resource whose change needs
@@ -102,53 +95,26 @@ public final class GuestDigest {
     return text.substring(0, path).replaceAll(", +", ",") + text.substring(path);
   }
 
-  /** The order of children matters to libvirt only among those of the same name. */
-  private record OpenElement(SortedMap<String, List<String>> parts, StringBuilder text) {
-    OpenElement() {
-      this(new TreeMap<>(), new StringBuilder());
-    }
+  
 
-    void add(String name, String value) {
-      parts.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
-    }
+private static String xml(String text) {
+ try {
+   XmlElement root = XmlElement.parse(text);
+   root.children().removeIf(child -> ANNOTATIONS.contains(child.qualifiedName()));
+   return hash(List.of("", root.qualifiedName() + "=" + digest(root)));
+ } catch (InvalidXmlException e) { return text; }
+}
 
-    String digest() {
-      List<String> all = new ArrayList<>(List.of(text.toString().strip()));
-      parts.forEach((name, values) -> values.forEach(value -> all.add(name + "=" + value)));
-      return hash(all);
-    }
-  }
-
-  private static String xml(String text) {
-    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-    Deque<OpenElement> open = new ArrayDeque<>(List.of(new OpenElement()));
-    try {
-      XMLStreamReader in = factory.createXMLStreamReader(new StringReader(text.strip()));
-      while (in.hasNext()) {
-        in.next();
-        if (in.isStartElement()) {
-          open.addLast(new OpenElement());
-          for (int i = 0; i < in.getAttributeCount(); i++) {
-            open.getLast().add("@" + in.getAttributeName(i), in.getAttributeValue(i));
-          }
-        } else if (in.isEndElement()) {
-          OpenElement element = open.removeLast();
-          String name = in.getName().toString();
-          if (open.size() != 2 || !ANNOTATIONS.contains(name)) {
-            open.getLast().add(name, element.digest());
-          }
-        } else if (in.isCharacters()) {
-          open.getLast().text().append(in.getText());
-        }
-      }
-      return open.getFirst().digest();
-    } catch (XMLStreamException | MissingResourceException e) {
-      // The JDK's parser has no message for some errors in a DOCTYPE.
-      return text;
-    }
-  }
+/** The order of children matters to libvirt only among those of the same name. */
+private static String digest(XmlElement element) {
+  List<Map.Entry<String, String>> parts = new ArrayList<>();
+  element.attributes().forEach((name, value) -> parts.add(Map.entry("@" + name, value)));
+  element.children().forEach(child -> parts.add(Map.entry(child.qualifiedName(), digest(child))));
+  parts.sort(Map.Entry.comparingByKey());
+  List<String> all = new ArrayList<>(List.of(element.text()));
+  parts.forEach(part -> all.add(part.getKey() + "=" + part.getValue()));
+  return hash(all);
+}
 
   private static String hash(List<String> parts) {
     return Sha256.hex(String.join("\0", parts)).substring(0, 32);

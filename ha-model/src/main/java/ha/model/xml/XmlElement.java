@@ -1,0 +1,151 @@
+package ha.model.xml;
+import java.util.Map;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.ArrayList;
+import java.io.StringReader;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.List;
+
+import javax.xml.namespace.QName;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import java.util.MissingResourceException;
+
+/** An element of an XML document. The parsers throw {@link InvalidXmlException}. */
+public final class XmlElement {
+  private static final int MAX_EDITABLE_DEPTH = 50;
+
+  private final QName name;
+  private final Map<String, String> attributes = new LinkedHashMap<>();
+  private final List<XmlElement> children = new ArrayList<>();
+  private final StringBuilder text = new StringBuilder(0);
+
+  private XmlElement(QName name) { this.name = name; }
+
+  /** The root element. Names have no prefixes, and a DOCTYPE is ignored. */
+  public static XmlElement parse(String xml) { return read(xml, false); }
+
+  /**
+   * The root element in a form that {@link #xml} can write again. Names include their prefixes, which need not be declared. A DOCTYPE is refused.
+   */
+  public static XmlElement parseEditable(String xml) { return read(xml, true); }
+
+  private static XmlElement read(String xml, boolean editable) {
+    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, !editable);
+    Deque<XmlElement> open = new ArrayDeque<>(List.of(new XmlElement(new QName(""))));
+    try {
+      XMLStreamReader in = factory.createXMLStreamReader(new StringReader(xml.strip()));
+      while (in.hasNext()) {
+        if (in.next() == XMLStreamConstants.DTD && editable) {
+          throw new XMLStreamException("a DOCTYPE is not allowed", in.getLocation());
+        } else if (in.isStartElement()) {
+          if (editable && open.size() > MAX_EDITABLE_DEPTH) {
+            throw new XMLStreamException("the elements are nested too deeply");
+          }
+          XmlElement element = opened(in, editable);
+          open.getLast().children.add(element);
+          open.addLast(element);
+        } else if (in.isEndElement()) {
+          open.removeLast();
+        } else if (in.isCharacters()) {
+          open.getLast().text.append(in.getText());
+        }
+      }
+      return open.getFirst().children.getFirst();
+    } catch (XMLStreamException e) {
+      throw new InvalidXmlException(
+          e.getLocation() == null ? 0 : Math.max(0, e.getLocation().getLineNumber()),
+          String.valueOf(e.getMessage()).replaceFirst("(?s)^ParseError.*?Message: ", "").replace('\n', ' '));
+    } catch (MissingResourceException e) {
+      // The JDK's parser has no message for some errors in a DOCTYPE.
+      throw new InvalidXmlException(0, "the DOCTYPE is malformed");
+    }
+  }
+
+  private static XmlElement opened(XMLStreamReader in, boolean editable) {
+    XmlElement element = new XmlElement(editable ? new QName(prefixed(in.getName())) : in.getName());
+    for (int i = 0; i < in.getAttributeCount(); i++) {
+      QName attribute = in.getAttributeName(i);
+      element.attributes.put(editable ? prefixed(attribute) : attribute.toString(), in.getAttributeValue(i));
+    }
+    return element;
+  }
+
+  private static String prefixed(QName name) {
+    return name.getPrefix().isEmpty() ? name.getLocalPart() : name.getPrefix() + ":" + name.getLocalPart();
+  }
+
+  public String name() { return name.getLocalPart(); }
+
+  /** The name after its namespace in braces, if it has one. */
+  public String qualifiedName() { return name.toString(); }
+
+  /** A change of this list changes the element. */
+  public List<XmlElement> children() { return children; }
+
+  /** The descendants at a path such as {@code devices/disk}. */
+  public List<XmlElement> all(String path) {
+    List<XmlElement> found = List.of(this);
+    for (String step : path.split("/", -1)) {
+      List<XmlElement> next = new ArrayList<>();
+      for (XmlElement parent : found) {
+        for (XmlElement child : parent.children) {
+          if (child.name().equals(step)) { next.add(child); }
+        }
+      }
+      found = next;
+    }
+    return found;
+  }
+
+  public Optional<XmlElement> first(String path) { return all(path).stream().findFirst(); }
+
+  /** The text of the first descendant at a path, unless it is blank. */
+  public Optional<String> text(String path) {
+    return first(path).map(XmlElement::text).filter(value -> !value.isEmpty());
+  }
+
+  public String text() { return text.toString().strip(); }
+
+  public Optional<String> attribute(String attribute) { return Optional.ofNullable(attributes.get(attribute)); }
+
+  /** The first value of the attribute at a path, or an empty string. */
+  public String attribute(String path, String attribute) {
+    return attributes(path, attribute).stream().findFirst().orElse("");
+  }
+
+  /** A change of this map changes the element. */
+  public Map<String, String> attributes() { return attributes; }
+
+  /** The values of an attribute in all descendants at a path. */
+  public List<String> attributes(String path, String attribute) {
+    return all(path).stream().flatMap(element -> element.attribute(attribute).stream()).toList();
+  }
+
+/** Formatted like the output of libvirt. */
+  public String xml() {
+    StringBuilder xml = new StringBuilder("<" + name());
+    attributes.forEach((key, value) -> xml.append(" " + key + "='" + escaped(value) + "'"));
+    if (children.isEmpty() && text().isEmpty()) {
+      return xml + "/>\n";
+    }
+    xml.append('>').append(escaped(text())).append(children.isEmpty() ? "" : "\n");
+    children.forEach(child -> xml.append(child.xml().indent(2)));
+    return xml + "</" + name() + ">\n";
+  }
+
+  private static String escaped(String text) {
+    return text.replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("'", "&apos;")
+        .replace("\n", "&#10;");
+  }
+}
