@@ -48,6 +48,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Only to look at half-done work: -Dwarnings.are.errors=false -->
     <warnings.are.errors>true</warnings.are.errors>
+    <!-- Maven itself may run on an older Java than the compiler. -->
+    <compiler.fork>true</compiler.fork>
     <compiler.checks>-Xplugin:ErrorProne -XepAllErrorsAsWarnings -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:WARN -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EscapedEntity:OFF -Xep:NotJavadoc:OFF -Xep:StringSplitter:OFF -Xep:JavaTimeDefaultTimeZone:WARN</compiler.checks>
 
     <jgroups.version>5.5.7.Final</jgroups.version>
@@ -215,8 +217,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
         <configuration>
-          <!-- Forked, because Maven itself may run on an older Java than the one selected above. -->
-          <fork>true</fork>
+          <fork>${compiler.fork}</fork>
           <showWarnings>true</showWarnings>
           <failOnWarning>${warnings.are.errors}</failOnWarning>
           <parameters>true</parameters>
@@ -261,6 +262,14 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- One JVM compiles all modules, so it warms up only once. .mvn/jvm.config has the options for Error Prone. -->
+      <id>compiler-in-maven</id>
+      <activation><jdk>[25,)</jdk></activation>
+      <properties>
+        <compiler.fork>false</compiler.fork>
+      </properties>
+    </profile>
     <profile>
       <!-- mvn -Pquick test: unit and scenario tests. Some modules skip their tests in a profile of the same name. -->
       <id>quick</id>

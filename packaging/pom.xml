@@ -18,6 +18,8 @@
     <runtime.jmods/>
     <packages.compression>gzip</packages.compression>
     <packages>${project.build.directory}/packages</packages>
+    <documents.phase>prepare-package</documents.phase>
+    <archive.phase>package</archive.phase>
   </properties>
 
   <dependencies>
@@ -71,7 +73,7 @@
           </execution>
           <execution>
             <id>archive</id>
-            <phase>package</phase>
+            <phase>${archive.phase}</phase>
             <goals><goal>single</goal></goals>
             <configuration>
               <finalName>ha-${project.version}</finalName>
@@ -86,7 +88,7 @@
         <executions>
           <execution>
             <id>sbom</id>
-            <phase>prepare-package</phase>
+            <phase>${documents.phase}</phase>
             <goals><goal>makeBom</goal></goals>
             <configuration>
               <projectType>application</projectType>
@@ -128,7 +130,7 @@
           <execution>
             <!-- By the Java that the product runs on; Maven's own may be older. -->
             <id>manual</id>
-            <phase>prepare-package</phase>
+            <phase>${documents.phase}</phase>
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
@@ -144,7 +146,7 @@
           <execution>
             <!-- Removes the hashes of our own jars: they are from before the stamp, and depend on the umask. -->
             <id>sbom</id>
-            <phase>prepare-package</phase>
+            <phase>${documents.phase}</phase>
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
@@ -351,4 +353,16 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- With the profile quick, for bin/hactl and bin/had in a checkout: only the programs in target/ha. -->
+      <id>launcher</id>
+      <properties>
+        <documents.phase>none</documents.phase>
+        <archive.phase>none</archive.phase>
+      </properties>
+      <build><directory>${project.basedir}/target</directory></build>
+    </profile>
+  </profiles>
 </project>

@@ -26,21 +26,22 @@ prepare_home() {
   ) 9>"$root/target/build.lock"
 }
 
-# Whether nothing of the product is newer than the archive, which is what the build makes last.
+# Whether no source is newer than the fingerprint, which the build writes after all jars.
 is_built() {
-  for ib_archive in "$root"/packaging/target/ha-*.tar.gz; do
-    [ -f "$ib_archive" ] && [ -d "$home/lib" ] || return 1
-    ib_newer=$(find "$root/pom.xml" "$root/bin" "$root/config-examples" "$root"/packaging/[!t]* \
-      "$root"/ha-*/pom.xml "$root"/ha-*/src/main -newer "$ib_archive" -print 2>/dev/null)
-    [ -z "$ib_newer" ] || return 1
-  done
+  [ -f "$home/lib/fingerprint" ] || return 1
+  ib_newer=$(find "$root/pom.xml" "$root/bin" "$root/config-examples" "$root"/packaging/[!t]* \
+    "$root"/ha-*/pom.xml "$root"/ha-*/src/main -newer "$home/lib/fingerprint" -print 2>/dev/null)
+  [ -z "$ib_newer" ]
 }
 
+# Builds only the programs: no tests, static analysis, man pages or packages.
 build() {
   . "$root/bin/lib/maven.sh"
-  echo "Building $root with Maven (a minute or two the first time); log: $root/target/build.log" >&2
-  rm -f "$root"/packaging/target/ha-*.tar.gz
-  run_maven "$root/target/build.log" -Dmaven.test.skip=true -pl packaging -am package
+  find_java 25 jdk.compiler || return 1
+  export JAVA_HOME="$java_home" # The compiler then runs inside Maven.
+  echo "Building ha with Maven. The first build also downloads libraries. Log: $root/target/build.log" >&2
+  rm -f "$home/lib/fingerprint"
+  run_maven "$root/target/build.log" -Pquick,launcher -Dmaven.test.skip=true -pl packaging -am package
 }
 
 # Sets class_path, in the same order each time: a start-up cache is bound to it.

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Runs Maven for the scripts beside this directory: quiet, and offline if the network does not answer.
+# Runs Maven for the scripts beside this directory: with one line for each module, and offline if the network does not answer.
 # Expects $root (the checkout) and java_home (from find-java.sh).
 # shellcheck disable=SC2154 # both are set by whoever sources this
 
@@ -12,13 +12,14 @@ run_maven() {
     return 1
   fi
   mkdir -p "$(dirname -- "$rm_log")"
-  if rm_try "$@" >"$rm_log" 2>&1; then
+  : >"$rm_log"
+  if rm_try "$@"; then
     return 0
   fi
   # What was downloaded once is enough: a machine without network can still build.
   if grep -qE 'Could not transfer|Unknown host|Connection (refused|timed out)|Network is unreachable' "$rm_log"; then
     echo "No answer from Maven's repository; trying with what was downloaded before" >&2
-    if rm_try -o "$@" >>"$rm_log" 2>&1; then
+    if rm_try -o "$@"; then
       return 0
     fi
   fi
@@ -38,5 +39,9 @@ rm_try() (
   if [ -z "${JAVA_HOME:-}" ] && ! command -v java >/dev/null; then
     export JAVA_HOME="$java_home"
   fi
-  cd -- "$root" && exec mvn -B -ntp "$@"
+  cd -- "$root" || exit
+  # A pipeline has only the status of its last command, so Maven's status is passed on descriptor 3.
+  rm_status=$({ { mvn -B -ntp "$@" 2>&1 3>&- && echo ok >&3; } | tee -a "$rm_log" |
+    sed -un 's/^.*INFO.* Building \([^ ]*\) .*\(\[[0-9]*\/[0-9]*\]\).*/  \2 \1/p' >&2; } 3>&1)
+  [ "$rm_status" = ok ]
 )
