@@ -1,5 +1,7 @@
 package ha.agents;
 
+import ha.agents.command.MonoClock;
+import ha.host.view.HostView;
 import ha.model.FixedMap;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -38,6 +40,11 @@ public interface ClusterView {
   /** The local copy of the cluster state. Returns immediately. */
   default ClusterRecord record() {
     return ClusterRecord.EMPTY;
+  }
+
+  /** For the built-in agents, which call this once. Outside a daemon, each gets its own view. */
+  default HostView host() {
+    return new HostView(MonoClock.SYSTEM);
   }
 
   /** From the current configuration. Returns immediately. */

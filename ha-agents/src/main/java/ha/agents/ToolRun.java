@@ -6,18 +6,16 @@ import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
+import ha.agents.command.Commands;
+import ha.host.ToolEnvironment;
+import ha.host.ToolQuery;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Runs tools for one call of an agent. */
 public record ToolRun(AgentCall call) {
-  private static final SortedMap<String, String> ENVIRONMENT =
-      new TreeMap<>(Map.of("PATH", Tools.PATH, "LC_ALL", "C", "HOME", "/root"));
 
   /** The outcome of running a tool. */
   public sealed interface Answer {
@@ -58,12 +56,21 @@ public record ToolRun(AgentCall call) {
     return run(List.of(arguments), true, call.deadline());
   }
 
+  public Answer change(List<String> arguments) throws InterruptedException {
+    return run(arguments, true, call.deadline());
+  }
+
+  /** Empty if the query fails, or its output is malformed. */
+  public <T> Optional<T> query(Duration timeout, ToolQuery<T> query) throws InterruptedException {
+    return readWithin(timeout, query.words()).written().flatMap(query::tryRead);
+  }
+
   /** Like {@link #change}, with an additional deadline. */
   public Answer changeBy(MonoTime deadline, List<String> arguments) throws InterruptedException {
     return run(arguments, true, deadline.min(call.deadline()));
   }
 
-  /** Runs a query. Captures only standard output. */
+  /** Runs a query. The answer has the standard output, or after a failure the error output. */
   public Answer read(String... arguments) throws InterruptedException {
     return run(List.of(arguments), false, call.deadline());
   }
@@ -77,8 +84,12 @@ public record ToolRun(AgentCall call) {
       throws InterruptedException {
     String tool = arguments.getFirst();
     MonoTime began = call.clock().now();
-    Command command = new Command(arguments, ENVIRONMENT, Optional.empty(), errorsToo);
-    return switch (call.commands().run(command, deadline)) {
+    Command command =
+        new Command(arguments, ToolEnvironment.VARIABLES, Optional.empty(), errorsToo);
+    Commands commands = call.commands();
+    return switch (errorsToo
+        ? commands.run(command, deadline)
+        : commands.query(command, deadline)) {
       case CommandOutcome.Exited exited -> new Answer.Exited(exited.code(), exited.output());
       case CommandOutcome.Signalled signalled ->
           new Answer.Lost(new Unknown(tool + " was killed by signal " + signalled.signal()));

@@ -6,6 +6,7 @@ import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
+import ha.host.ToolEnvironment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
 /** Runs system tools for agents. */
 public final class Tools {
   /** The search path for programs. */
-  public static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+  public static final String PATH = ToolEnvironment.PATH;
 
   private static final int LONGEST_REASON = 400;
 

@@ -1,7 +1,6 @@
 package ha.vm;
 
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** The CPU models of new KVM guests. */
 public final class CpuModels {
@@ -16,9 +15,6 @@ public final class CpuModels {
 
   /** Guests need these for the MDS, SSB and Meltdown mitigations, but many models lack them. */
   private static final List<String> MITIGATIONS = List.of("md-clear", "ssbd", "pcid", "amd-ssbd");
-
-  private static final Pattern REQUIRED =
-      Pattern.compile("<feature policy='require' name='([^']+)'");
 
   private CpuModels() {}
 
@@ -38,13 +34,8 @@ public final class CpuModels {
         + "</cpu>";
   }
 
-  /** The mitigations that a host adds to its model, from {@code virsh domcapabilities}. */
-  public static List<String> features(String capabilities) {
-    return REQUIRED
-        .matcher(capabilities)
-        .results()
-        .map(match -> match.group(1))
-        .filter(MITIGATIONS::contains)
-        .toList();
+  /** The mitigations among the features that a host adds to its model. */
+  public static List<String> mitigations(List<String> features) {
+    return features.stream().filter(MITIGATIONS::contains).toList();
   }
 }

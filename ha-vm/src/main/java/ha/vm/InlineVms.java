@@ -1,5 +1,4 @@
 package ha.vm;
-import ha.pacemaker.cib.XmlElement;
 
 import ha.model.ResourceId;
 import ha.model.Sizes;
@@ -12,6 +11,7 @@ import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
+import ha.model.xml.XmlTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +73,7 @@ public final class InlineVms {
     if (vm.hypervisor() == HypervisorType.XEN) {
       return text.replaceFirst("device_model_args_.*\n", "");
     }
-    XmlElement domain = XmlElement.parseEditable(text);
+    XmlTree domain = XmlTree.parseEditable(text);
     remove(
         domain,
         element ->
@@ -115,10 +115,9 @@ public final class InlineVms {
   }
 
   private static VmRecord fromXml(ResourceId name, String definition, ManagedVolume volume) {
-    XmlElement domain = XmlElement.parseEditable(definition);
+    XmlTree domain = XmlTree.parseEditable(definition);
     String iso =
-        domain
-            .all("devices/disk").stream()
+        domain.all("devices/disk").stream()
             .filter(disk -> "cdrom".equals(disk.attributes().get("device")))
             .map(disk -> disk.attribute("source", "file"))
             .findFirst()
@@ -201,7 +200,7 @@ public final class InlineVms {
   private static List<String> settings(String definition) {
     Stream<String> settings;
     if (isXml(definition)) {
-      XmlElement domain = XmlElement.parseEditable(definition);
+      XmlTree domain = XmlTree.parseEditable(definition);
       // Older definitions do not disable MPX, but QEMU's CPU models do not have it anyway.
       remove(
           domain,
@@ -220,7 +219,7 @@ public final class InlineVms {
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  private static void remove(XmlElement parent, Predicate<XmlElement> unwanted) {
+  private static void remove(XmlTree parent, Predicate<XmlTree> unwanted) {
     parent.children().removeIf(unwanted);
     parent.children().forEach(child -> remove(child, unwanted));
   }

@@ -1,5 +1,4 @@
 package ha.vm;
-import ha.pacemaker.cib.XmlElement;
 
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.HypervisorType;
@@ -7,6 +6,7 @@ import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
+import ha.model.xml.XmlTree;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,8 +26,7 @@ public record IsolatedGuest(VmRecord vm) {
     }
     return vm.spec()
         .value(VmSpec.RAW)
-        .filter(
-            raw -> XmlElement.parseEditable("<raw>" + raw + "</raw>").first("os").isPresent())
+        .filter(raw -> XmlTree.parseEditable("<raw>" + raw + "</raw>").first("os").isPresent())
         .map(_ -> "its setting 'raw' changes the firmware");
   }
 

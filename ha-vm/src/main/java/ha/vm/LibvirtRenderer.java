@@ -1,10 +1,10 @@
 package ha.vm;
-import ha.pacemaker.cib.XmlElement;
 
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
+import ha.model.xml.XmlTree;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -172,9 +172,9 @@ final class LibvirtRenderer implements VmRenderer {
         .formatted(port);
   }
 
-  private static List<XmlElement> raw(VmRecord vm) {
-    XmlElement raw =
-        XmlElement.parseEditable("<raw>" + vm.spec().value(VmSpec.RAW).orElse("") + "</raw>");
+  private static List<XmlTree> raw(VmRecord vm) {
+    XmlTree raw =
+        XmlTree.parseEditable("<raw>" + vm.spec().value(VmSpec.RAW).orElse("") + "</raw>");
     if (!raw.text().isEmpty()) {
       throw new IllegalArgumentException("it has text outside of an element");
     }
@@ -195,8 +195,10 @@ final class LibvirtRenderer implements VmRenderer {
     try {
       return raw(vm).stream()
           .filter(element ->
-              RESERVED.contains(element.name()) || (element.name().equals("os") && vm.spec().isUefi()))
-          .map(element -> "the cluster writes <" + element.name() + "> itself; remove it from 'raw'")
+              RESERVED.contains(element.name())
+                  || (element.name().equals("os") && vm.spec().isUefi()))
+          .map(
+              element -> "the cluster writes <" + element.name() + "> itself; remove it from 'raw'")
           .toList();
     } catch (IllegalArgumentException e) {
       return List.of("'raw' is not valid XML: " + e.getMessage());
@@ -205,7 +207,7 @@ final class LibvirtRenderer implements VmRenderer {
 
   @Override
   public String definition(VmRecord vm) {
-    XmlElement domain = XmlElement.parseEditable(generated(vm));
+    XmlTree domain = XmlTree.parseEditable(generated(vm));
     merge(domain, raw(vm));
     if (domain.children().stream().anyMatch(element -> element.name().startsWith("qemu:"))) {
       domain.attributes().put("xmlns:qemu", "http://libvirt.org/schemas/domain/qemu/1.0");
@@ -214,13 +216,14 @@ final class LibvirtRenderer implements VmRenderer {
   }
 
   /** A raw element replaces the generated one with its name, but most devices are added. */
-  private static void merge(XmlElement parent, List<XmlElement> raw) {
-    List<XmlElement> added = new ArrayList<>();
-    for (XmlElement element : raw) {
+  private static void merge(XmlTree parent, List<XmlTree> raw) {
+    List<XmlTree> added = new ArrayList<>();
+    for (XmlTree element : raw) {
       if (parent.name().equals("domain") && MERGED.contains(element.name())) {
         merge(parent.first(element.name()).orElseThrow(), element.children());
       } else {
-        boolean replaces = !parent.name().equals("devices") || SINGLE_DEVICES.contains(element.name());
+        boolean replaces =
+            !parent.name().equals("devices") || SINGLE_DEVICES.contains(element.name());
         parent.children().removeIf(old -> replaces && old.name().equals(element.name()));
         added.add(element);
       }
@@ -236,17 +239,17 @@ final class LibvirtRenderer implements VmRenderer {
   @Override
   public Optional<RunningVm> observe(String output) {
     try {
-      XmlElement domain = XmlElement.parseEditable(output);
+      XmlTree domain = XmlTree.parseEditable(output);
       SortedMap<String, String> devices = new TreeMap<>();
       StartSettings started = StartSettings.in(domain.text("metadata/ha:vm").orElse(""));
       boolean sata = new VmSpec(List.of(), List.of(), false, started.values()).hasSataDisks();
-      for (XmlElement disk : domain.all("devices/disk")) {
+      for (XmlTree disk : domain.all("devices/disk")) {
         String target = disk.attribute("target", "dev");
         devices.put(
             sata ? SataPorts.address(target) : target,
             disk.attribute("source", "dev") + disk.attribute("source", "file"));
       }
-      for (XmlElement nic : domain.all("devices/interface")) {
+      for (XmlTree nic : domain.all("devices/interface")) {
         devices.put(nic.attribute("mac", "address"), nic.attribute("source", "bridge"));
       }
       return Optional.of(new RunningVm(started.values(), devices));

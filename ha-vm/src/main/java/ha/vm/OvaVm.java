@@ -1,7 +1,7 @@
 package ha.vm;
-import ha.pacemaker.cib.XmlElement;
 
 import ha.model.vm.DiskImage;
+import ha.model.xml.XmlTree;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -58,9 +58,9 @@ public record OvaVm(
             .filter(name -> name.toLowerCase(Locale.ROOT).endsWith(".ovf"))
             .findFirst()
             .orElseThrow(() -> new InvalidVmException("it contains no .ovf file"));
-    XmlElement envelope;
+    XmlTree envelope;
     try {
-      envelope = XmlElement.parseEditable(archive.text(descriptor));
+      envelope = XmlTree.parseEditable(archive.text(descriptor));
     } catch (IllegalArgumentException e) {
       throw new InvalidVmException("it has invalid XML in " + descriptor + ": " + e.getMessage());
     }

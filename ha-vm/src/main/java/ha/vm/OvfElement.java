@@ -1,6 +1,6 @@
 package ha.vm;
-import ha.pacemaker.cib.XmlElement;
 
+import ha.model.xml.XmlTree;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * An element of an OVF descriptor. Namespace prefixes are ignored, because exporters differ in
  * them.
  */
-record OvfElement(XmlElement element) {
+record OvfElement(XmlTree element) {
 
   String name() {
     return local(element.name());

@@ -148,12 +148,7 @@ final class VmRendererTest {
 
   @Test
   void usesOnlyTheMitigationsThatAHostHas() {
-    String host =
-        """
-        <feature policy='require' name='vmx'/>
-        <feature policy='require' name='md-clear'/>
-        <feature policy='disable' name='pcid'/>
-        """;
-    assertThat(CpuModels.features(host)).containsExactly("md-clear");
+
+    assertThat(CpuModels.mitigations(List.of("md-clear", "vmx"))).containsExactly("md-clear");
   }
 }

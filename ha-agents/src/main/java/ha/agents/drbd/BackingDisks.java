@@ -5,8 +5,11 @@ import ha.agents.AgentResult;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Promoted;
 import ha.agents.ClusterView;
-import ha.agents.Operation;
+import ha.agents.MonitorRounds;
 import ha.agents.drbd.LastCopy.LastCopyFault;
+import ha.host.drbd.DrbdState;
+import ha.host.drbd.DrbdStatistics;
+import ha.host.drbd.ProcDrbd;
 import ha.model.MonoTime;
 import ha.model.ledger.OutdatedCause;
 import java.util.Comparator;
@@ -72,7 +75,7 @@ final class BackingDisks {
         disks.computeIfAbsent(state.resource(), _ -> new TreeMap<>());
     watched.keySet().retainAll(state.volumes().stream().map(DrbdState.Volume::minor).toList());
     // Other operations are on the path of a failover, and probes also run in maintenance mode.
-    String counters = isRecurring(call) ? drbd.counters() : "";
+    String counters = MonitorRounds.includes(call) ? drbd.counters() : "";
     boolean repairs = mayRepair && drbd.isManaged();
     MonoTime deadline = DiskCommands.deadlineOf(call);
     List<DrbdState.Volume> failedFirst =
@@ -130,7 +133,9 @@ final class BackingDisks {
    */
   AgentResult unanswered(AgentCall call, Drbd drbd, AgentResult failure) {
     SortedMap<Integer, WatchedDisk> watched = disks.get(drbd.name());
-    if (watched == null || !isRecurring(call) || !(failure instanceof AgentResult.TimedOut)) {
+    if (watched == null
+        || !MonitorRounds.includes(call)
+        || !(failure instanceof AgentResult.TimedOut)) {
       return failure;
     }
     ProcDrbd proc = drbd.proc();
@@ -160,9 +165,5 @@ final class BackingDisks {
   /** Call this when the replica is stopped. */
   void forget(String resource) {
     disks.remove(resource);
-  }
-
-  private static boolean isRecurring(AgentCall call) {
-    return call.operation() == Operation.MONITOR && !call.interval().isZero();
   }
 }

@@ -1,5 +1,6 @@
 package ha.agents.drbd;
 
+import ha.host.drbd.DrbdState;
 import ha.model.system.TextFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

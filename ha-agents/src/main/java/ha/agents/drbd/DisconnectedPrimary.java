@@ -3,6 +3,9 @@ package ha.agents.drbd;
 import ha.agents.AgentCall;
 import ha.agents.ClusterView;
 import ha.agents.ClusterView.Facts;
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdConf;
+import ha.host.drbd.DrbdState;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.time.Duration;
@@ -80,7 +83,7 @@ final class DisconnectedPrimary {
       }
     }
     if (stillPermitted.getAsBoolean()) {
-      drbd.admin("resume-io");
+      drbd.admin(DrbdAction.RESUME_IO);
     }
   }
 }

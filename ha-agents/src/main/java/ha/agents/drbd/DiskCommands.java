@@ -2,6 +2,12 @@ package ha.agents.drbd;
 
 import ha.agents.AgentCall;
 import ha.agents.ToolRun;
+import ha.host.ToolQuery;
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdDriver;
+import ha.host.drbd.DrbdState;
+import ha.host.drbd.DrbdStatistics;
+import ha.host.lvm.LvmDriver;
 import ha.model.MonoTime;
 import java.util.List;
 import java.util.Optional;
@@ -11,9 +17,6 @@ import org.slf4j.LoggerFactory;
 /** The commands for a failed disk. Each can hang, so together they get half of a monitor's time. */
 record DiskCommands(AgentCall call, DrbdState state, DrbdState.Volume volume, MonoTime deadline) {
   private static final Logger LOG = LoggerFactory.getLogger(DiskCommands.class);
-
-  /** Otherwise LVM scans the suspended DRBD device, and hangs. */
-  private static final String SKIP_DRBD = "devices{filter=[\"r|^/dev/drbd|\"]}";
 
   static MonoTime deadlineOf(AgentCall call) {
     return call.clock().now().plus(call.deadline().since(call.clock().now()).dividedBy(2));
@@ -28,18 +31,18 @@ record DiskCommands(AgentCall call, DrbdState state, DrbdState.Volume volume, Mo
    * other devices may still have to start a new data generation.
    */
   boolean resume() throws InterruptedException {
-    return admin("resume-io")
-        && (state.volumes().size() == 1 || admin("resume-io", state.resource()));
+    return admin(DrbdAction.RESUME_IO)
+        && (state.volumes().size() == 1 || admin(DrbdAction.RESUME_IO, state.resource()));
   }
 
   /** Runs {@code drbdadm} for this disk, and returns whether it succeeded. */
-  boolean admin(String command) throws InterruptedException {
+  boolean admin(DrbdAction command) throws InterruptedException {
     return admin(command, target());
   }
 
-  private boolean admin(String command, String target) throws InterruptedException {
-    List<String> arguments = List.of("drbdadm", command, target);
-    boolean done = run(arguments).isPresent();
+  private boolean admin(DrbdAction command, String target) throws InterruptedException {
+    List<String> arguments = command.on(target);
+    boolean done = run(ToolQuery.text(arguments)).isPresent();
     LOG.warn(
         "recovery from a disk error: '{}' {}",
         String.join(" ", arguments),
@@ -49,15 +52,15 @@ record DiskCommands(AgentCall call, DrbdState state, DrbdState.Volume volume, Mo
 
   /** True if the metadata can be read, and shows that the disk has writes that the peer lacks. */
   boolean isAheadOfPeer() throws InterruptedException {
-    return run(List.of("drbdadm", "get-gi", target()))
-        .flatMap(output -> DrbdGeneration.parse(output).stream().findFirst())
+    return run(DrbdDriver.generations(target()))
+        .flatMap(all -> all.stream().findFirst())
         .filter(generation -> generation.bitmap() != 0)
         .isPresent();
   }
 
   /** True if the disk was detached because of a read. Only the kernel log has that fact. */
   boolean failedOnlyToRead() throws InterruptedException {
-    return run(List.of("dmesg"))
+    return run(ToolQuery.text(List.of("dmesg")))
         .filter(log -> showsOnlyReadErrors(log, volume.minor()))
         .isPresent();
   }
@@ -73,12 +76,8 @@ record DiskCommands(AgentCall call, DrbdState state, DrbdState.Volume volume, Mo
 
   /** A disk that returns has a new device number, which its logical volumes do not follow. */
   boolean refreshLogicalVolume() throws InterruptedException {
-    Optional<String> path =
-        run(List.of("drbdadm", "sh-ll-dev", target()))
-            .flatMap(output -> output.lines().filter(line -> line.startsWith("/dev/")).findFirst());
-    return path.isPresent()
-        && run(List.of("lvm", "lvchange", "--refresh", "--config", SKIP_DRBD, path.get()))
-            .isPresent();
+    Optional<String> path = run(DrbdDriver.backingDevice(target())).flatMap(device -> device);
+    return path.isPresent() && run(ToolQuery.text(LvmDriver.refresh(path.get()))).isPresent();
   }
 
   /**
@@ -86,16 +85,16 @@ record DiskCommands(AgentCall call, DrbdState state, DrbdState.Volume volume, Mo
    * lost would block it forever, and with it every other DRBD command on this node.
    */
   boolean canAttach() throws InterruptedException {
-    return run(DrbdStatistics.command(state.resource()))
+    return run(DrbdDriver.statistics(state.resource()))
         .flatMap(output ->
             DrbdStatistics.parse(state.resource(), output, number -> number == volume.number()))
         .filter(now -> now.isSuspended() || now.io().userPending() == 0)
         .isPresent();
   }
 
-  private Optional<String> run(List<String> arguments) throws InterruptedException {
+  private <T> Optional<T> run(ToolQuery<T> query) throws InterruptedException {
     return call.clock().now().before(deadline)
-        ? new ToolRun(call).readWithin(deadline.since(call.clock().now()), arguments).written()
+        ? new ToolRun(call).query(deadline.since(call.clock().now()), query)
         : Optional.empty();
   }
 }

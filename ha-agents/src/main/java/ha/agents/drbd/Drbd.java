@@ -5,8 +5,20 @@ import ha.agents.AgentResult;
 import ha.agents.AgentResult.Failed;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Unknown;
+import ha.agents.MonitorRounds;
 import ha.agents.ToolRun;
 import ha.agents.ToolRun.Answer;
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdConf;
+import ha.host.drbd.DrbdDriver;
+import ha.host.drbd.DrbdDump;
+import ha.host.drbd.DrbdGeneration;
+import ha.host.drbd.DrbdOptions;
+import ha.host.drbd.DrbdState;
+import ha.host.drbd.DrbdStatistics;
+import ha.host.drbd.Events2;
+import ha.host.drbd.ProcDrbd;
+import ha.host.view.HostView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,15 +26,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.function.IntPredicate;
-import java.util.regex.Pattern;
 
 /** Runs the DRBD tools for one operation on one resource. */
 final class Drbd {
   private static final Duration LOOK = Duration.ofSeconds(15);
   private static final Duration GENERATION = Duration.ofSeconds(3);
   private static final Duration DUMP = Duration.ofSeconds(5);
-  private static final Pattern TWO_PRIMARIES = Pattern.compile("allow-two-primaries\\s+yes");
 
   private final String resource;
   private final ToolRun tools;
@@ -30,6 +41,13 @@ final class Drbd {
   private final Path system;
   private List<Integer> unlistedMinors = List.of();
   private Optional<DrbdConf> configuration = Optional.empty();
+  private Optional<String> generation = Optional.empty();
+  private boolean mayAllowTwoPrimaries;
+
+  /** Present if this operation uses the host view, and runs no query of its own. */
+  private Optional<SteadyReplica> steady = Optional.empty();
+
+  private String sharedCounters = "";
 
   Drbd(AgentCall call, String resource, Path system) {
     this.resource = resource;
@@ -54,6 +72,15 @@ final class Drbd {
       return this instanceof Unclear(AgentResult result) ? result : absent;
     }
 
+    /** Ignores the volumes whose number is not {@code wanted}. */
+    static Found in(String resource, String events, IntPredicate wanted) {
+      try {
+        return Events2.read(resource, events, wanted).<Found>map(There::new).orElse(new Absent());
+      } catch (IllegalArgumentException e) {
+        return unknown(String.valueOf(e.getMessage()));
+      }
+    }
+
     static Found unknown(String reason) {
       return new Unclear(new Unknown(reason));
     }
@@ -65,21 +92,48 @@ final class Drbd {
       return new Found.Absent();
     }
     String fileBefore = file();
-    Answer answer =
-        tools.readWithin(queryTimeout(), List.of("drbdsetup", "events2", "--now", "all"));
+    Answer answer = tools.readWithin(queryTimeout(), DrbdDriver.states().words());
     return switch (answer) {
       case Answer.Lost lost when lost.result() instanceof Failed failed ->
           Found.unknown("the DRBD module is loaded, but " + failed.reason());
       case Answer.Lost lost -> new Found.Unclear(lost.result());
       case Answer.Exited exited when !exited.ok() ->
           Found.unknown(exited.words("drbdsetup events2"));
-      case Answer.Exited exited -> {
-        Found found = listedDisks(exited.output(), fileBefore);
-        yield found instanceof Found.There(DrbdState state) && ManagedDrbdFile.isSingle(fileBefore)
-            ? new Found.There(state.asSingle())
-            : found;
-      }
+      case Answer.Exited exited -> interpret(exited.output(), fileBefore);
     };
+  }
+
+  private Found interpret(String events, String fileBefore) {
+    Found found = listedDisks(events, fileBefore);
+    return found instanceof Found.There(DrbdState state) && ManagedDrbdFile.isSingle(fileBefore)
+        ? new Found.There(state.asSingle())
+        : found;
+  }
+
+  /** True if the host view shows the same state. This operation then reuses the earlier answers. */
+  boolean isUnchanged(SteadyReplica earlier, HostView view)
+      throws InterruptedException, TimeoutException {
+    AgentCall call = tools.call();
+    sharedCounters =
+        view.drbd()
+            .read(MonitorRounds.of(call, LOOK), DrbdDriver.allStatistics())
+            .map(all -> all.get(resource))
+            .orElse("");
+    steady =
+        Optional.of(earlier)
+            .filter(
+                _ -> interpret(sharedCounters, file()).equals(new Found.There(earlier.state())));
+    return steady.isPresent();
+  }
+
+  /**
+   * Present if the replica is healthy, and this monitor has left nothing for the next one to retry.
+   */
+  Optional<SteadyReplica> asSteady(DrbdState state) {
+    return steady.or(() ->
+        generation
+            .filter(_ -> state.isInSync() && !state.isSuspended() && !mayAllowTwoPrimaries)
+            .map(text -> new SteadyReplica(state, text, tools.call().clock().now())));
   }
 
   /** A failed stop fences the node, so a slow query may use all of the operation's time. */
@@ -95,7 +149,7 @@ final class Drbd {
    * the file during the query, so a disk must be listed both before and after it.
    */
   private Found listedDisks(String events, String fileBefore) {
-    Found all = Events2.read(resource, events);
+    Found all = Found.in(resource, events, _ -> true);
     if (!(all instanceof Found.There(DrbdState state)) || state.volumes().size() < 2) {
       unlistedMinors = List.of();
       return all;
@@ -108,7 +162,7 @@ final class Drbd {
             .filter(volume -> unlisted.test(volume.number()))
             .map(DrbdState.Volume::minor)
             .toList();
-    return Events2.read(resource, events, unlisted.negate());
+    return Found.in(resource, events, unlisted.negate());
   }
 
   boolean isSingle() {
@@ -116,10 +170,10 @@ final class Drbd {
   }
 
   /** Runs {@code up} or {@code adjust}. A single replica must not keep listening for a peer. */
-  AgentResult bringUp(String command) throws InterruptedException {
+  AgentResult bringUp(DrbdAction command) throws InterruptedException {
     AgentResult result = admin(command);
     if (result instanceof Ok && isSingle()) {
-      admin("disconnect");
+      admin(DrbdAction.DISCONNECT);
     }
     return result;
   }
@@ -156,7 +210,7 @@ final class Drbd {
         && state.isInSync()
         && isManaged()
         && proc().hasMixedRoles(state.volumes().stream().map(DrbdState.Volume::minor).toList())) {
-      adminBriefly("primary");
+      adminBriefly(DrbdAction.PRIMARY);
     }
   }
 
@@ -167,8 +221,12 @@ final class Drbd {
 
   DrbdConf configuration() throws InterruptedException {
     if (configuration.isEmpty()) {
-      Answer answer = tools.readWithin(DUMP, List.of("drbdadm", "dump", resource, "--verbose"));
-      configuration = Optional.of(answer.written().map(DrbdConf::read).orElse(DrbdConf.UNKNOWN));
+      configuration =
+          Optional.of(
+              tools
+                  .query(DUMP, DrbdDriver.dump(resource))
+                  .map(DrbdDump::settings)
+                  .orElse(DrbdConf.UNKNOWN));
     }
     return configuration.get();
   }
@@ -181,19 +239,20 @@ final class Drbd {
   }
 
   /** Runs {@code drbdadm COMMAND RESOURCE}. */
-  AgentResult admin(String command) throws InterruptedException {
-    return result("drbdadm " + command, tools.change("drbdadm", command, resource));
+  AgentResult admin(DrbdAction command) throws InterruptedException {
+    return result(command.title(), tools.change(command.on(resource)));
   }
 
   AgentResult allowTwoPrimaries(boolean allowed) throws InterruptedException {
-    String option = "--allow-two-primaries=" + (allowed ? "yes" : "no");
-    return result("drbdadm net-options", tools.change("drbdadm", "net-options", option, resource));
+    return admin(allowed ? DrbdAction.ALLOW_TWO_PRIMARIES : DrbdAction.FORBID_TWO_PRIMARIES);
   }
 
   /** The kernel's setting, which may differ from {@code drbd.conf}. */
   boolean allowsTwoPrimaries() throws InterruptedException {
-    Answer answer = tools.readWithin(DUMP, List.of("drbdsetup", "show", resource));
-    return TWO_PRIMARIES.matcher(answer.written().orElse("")).find();
+    Optional<DrbdOptions> options =
+        steady.isPresent() ? Optional.empty() : tools.query(DUMP, DrbdDriver.options(resource));
+    mayAllowTwoPrimaries = options.map(DrbdOptions::allowsTwoPrimaries).orElse(true);
+    return options.isPresent() && mayAllowTwoPrimaries;
   }
 
   Optional<DrbdStatistics> statistics() throws InterruptedException {
@@ -202,26 +261,28 @@ final class Drbd {
 
   /** The input for {@link DrbdStatistics}; empty if the tool does not answer. */
   String counters() throws InterruptedException {
-    return tools.readWithin(DUMP, DrbdStatistics.command(resource)).written().orElse("");
+    return steady.isPresent()
+        ? sharedCounters
+        : tools.query(DUMP, DrbdDriver.statistics(resource)).orElse("");
   }
 
   /** Removes the resource from the kernel; needs no configuration. */
   AgentResult down() throws InterruptedException {
-    return result("drbdsetup down", tools.change("drbdsetup", "down", resource));
+    return result("drbdsetup down", tools.change(DrbdDriver.down(resource)));
   }
 
   /** Demotes the resource. Uses {@code drbdsetup} if it is no longer in DRBD's configuration. */
   AgentResult secondary(DrbdState state) throws InterruptedException {
     for (int minor : unlistedMinors) {
-      tools.change("drbdsetup", "secondary", Integer.toString(minor));
+      tools.change(DrbdDriver.demote(Integer.toString(minor)));
     }
-    AgentResult result = admin("secondary");
-    if (!isUnconfigured(result)) {
-      return result;
+    Answer configured = tools.change(DrbdAction.SECONDARY.on(resource));
+    if (!isUnconfigured(configured)) {
+      return result(DrbdAction.SECONDARY.title(), configured);
     }
-    if (tools.change("drbdsetup", "secondary", resource).written().isEmpty()) {
+    if (tools.change(DrbdDriver.demote(resource)).written().isEmpty()) {
       for (DrbdState.Volume volume : state.volumes()) {
-        Answer answer = tools.change("drbdsetup", "secondary", Integer.toString(volume.minor()));
+        Answer answer = tools.change(DrbdDriver.demote(Integer.toString(volume.minor())));
         AgentResult byMinor = result("drbdsetup secondary", answer);
         if (!(byMinor instanceof Ok)) {
           return byMinor;
@@ -231,39 +292,36 @@ final class Drbd {
     return AgentResult.OK;
   }
 
-  /** Whether drbdadm failed because its configuration lacks the resource. */
-  private static boolean isUnconfigured(AgentResult problem) {
-    String reason = problem.reason();
-    return reason.contains("not defined in your config") || reason.contains("Can not open");
-  }
-
   /** The combined generation of all volumes; empty if the tool does not answer quickly. */
   Optional<String> generation(DrbdState state) throws InterruptedException {
-    Answer answer = tools.readWithin(GENERATION, List.of("drbdadm", "get-gi", resource));
-    return DrbdGeneration.parse(answer.written().orElse("")).stream()
-        // With several peers, the lines of the nodes do not correspond to each other.
-        .limit(state.connections().size() > 1 ? 1 : Math.max(1, state.volumes().size()))
-        .reduce(DrbdGeneration::plus)
-        .map(DrbdGeneration::text);
+    if (steady.isPresent()) {
+      return steady.map(SteadyReplica::generation);
+    }
+    generation =
+        tools.query(GENERATION, DrbdDriver.generations(resource)).orElse(List.of()).stream()
+            // With several peers, the lines of the nodes do not correspond to each other.
+            .limit(state.connections().size() > 1 ? 1 : Math.max(1, state.volumes().size()))
+            .reduce(DrbdGeneration::plus)
+            .map(DrbdGeneration::text);
+    return generation;
   }
 
   /** The metadata of all volumes. Empty if it cannot be read, and no elements if there is none. */
   Optional<List<DrbdGeneration>> metadata() throws InterruptedException {
-    Answer answer = tools.change("drbdadm", "get-gi", resource);
+    Answer answer = tools.change(DrbdDriver.generations(resource).words());
     if (answer.written().isEmpty()
-        && (isUnconfigured(answer.result("drbdadm get-gi"))
+        && (isUnconfigured(answer)
             || configuration().diskless().contains(tools.call().node().value()))) {
       return Optional.of(List.of());
     }
-    return answer.written().map(DrbdGeneration::parse);
+    return answer.written().flatMap(DrbdDriver.generations(resource)::tryRead);
   }
 
   /** Runs {@code drbdadm COMMAND RESOURCE} in a monitor, which a hanging disk must not fail. */
-  AgentResult adminBriefly(String command) throws InterruptedException {
+  AgentResult adminBriefly(DrbdAction command) throws InterruptedException {
     return result(
-        "drbdadm " + command,
-        tools.changeBy(
-            tools.call().clock().now().plus(DUMP), List.of("drbdadm", command, resource)));
+        command.title(),
+        tools.changeBy(tools.call().clock().now().plus(DUMP), command.on(resource)));
   }
 
   /** DRBD's name of the resource. */
@@ -274,8 +332,14 @@ final class Drbd {
   private static AgentResult result(String what, Answer answer) {
     return answer instanceof Answer.Exited exited
             && !exited.ok()
-            && exited.output().contains("not defined in your config")
+            && DrbdDriver.reportsUnknownResource(exited.output())
         ? AgentResult.invalid(exited.words(what))
         : answer.result(what);
+  }
+
+  private static boolean isUnconfigured(Answer answer) {
+    return answer instanceof Answer.Exited exited
+        && !exited.ok()
+        && DrbdDriver.reportsNoConfiguration(exited.output());
   }
 }

@@ -9,20 +9,26 @@ import ha.agents.AgentResult.Promoted;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentSettings;
 import ha.agents.ClusterView.Facts;
+import ha.agents.MonitorRounds;
 import ha.agents.Observer;
 import ha.agents.ResourceAgent;
-import ha.agents.Tools;
 import ha.agents.Watch;
 import ha.agents.WrongParameter;
-import ha.agents.command.Command;
 import ha.agents.command.Following;
 import ha.agents.drbd.Drbd.Found;
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdState;
+import ha.host.drbd.EventFilter;
+import ha.host.view.HostView;
+import ha.model.ResourceId;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.Standing;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Starts, promotes and demotes a DRBD resource. Never discards data: after a split brain, the
@@ -37,10 +43,13 @@ public final class DrbdAgent implements ResourceAgent {
   private final Reconnection reconnection;
   private final BackingDisks disks;
   private final ResyncProgress resyncs = new ResyncProgress();
+  private final HostView view;
+  private final Map<ResourceId, SteadyReplica> steady = new ConcurrentHashMap<>();
 
   public DrbdAgent(AgentSettings settings, Path system) {
     this.settings = settings;
     this.system = system;
+    this.view = settings.cluster().host();
     this.disks = new BackingDisks(settings.cluster());
     this.reconnection = new Reconnection(settings.cluster());
     this.writingAlone = new DisconnectedPrimary(settings.cluster());
@@ -52,9 +61,15 @@ public final class DrbdAgent implements ResourceAgent {
   }
 
   @Override
+  public AgentResult perform(AgentCall call) throws InterruptedException {
+    return MonitorRounds.perform(view.drbd(), call, () -> ResourceAgent.super.perform(call));
+  }
+
+  @Override
   public AgentResult validate(AgentCall call) throws InterruptedException {
     WrongParameter.refuse(DrbdParameters.problem(call));
-    return drbd(call, DrbdParameters.resource(call).orElseThrow()).admin("dump");
+    return drbd(call, DrbdParameters.resource(call).orElseThrow())
+        .admin(DrbdAction.CHECK_CONFIGURATION);
   }
 
   @Override
@@ -78,6 +93,21 @@ public final class DrbdAgent implements ResourceAgent {
 
   private AgentResult monitor(AgentCall call, Drbd drbd) throws InterruptedException {
     ReplicaMarks marks = marks(call, drbd);
+    SteadyReplica earlier = steady.remove(call.resource());
+    try {
+      // Only a query that begins after a mark was read may confirm that a replica has caught up.
+      if (MonitorRounds.includes(call)
+          && view.drbd().wasQuiet(call.resource())
+          && earlier != null
+          && earlier.isRecent(call.clock().now())
+          && !marks.exist()
+          && drbd.isUnchanged(earlier, view)) {
+        // The states of the nodes matter only for a replica that is not in sync.
+        return check(call, drbd, earlier.state(), Facts.UNKNOWN, marks);
+      }
+    } catch (TimeoutException e) {
+      return disks.unanswered(call, drbd, new TimedOut(String.valueOf(e.getMessage())));
+    }
     Facts facts = settings.cluster().facts();
     return switch (drbd.look()) {
       case Found.Unclear unclear -> disks.unanswered(call, drbd, unclear.result());
@@ -85,29 +115,36 @@ public final class DrbdAgent implements ResourceAgent {
         ReplicaAttributes.gone(call);
         yield AgentResult.NOT_RUNNING;
       }
-      case Found.There there -> {
-        // A probe also runs while the whole cluster is in maintenance mode.
-        boolean mayRepair =
-            !call.interval().isZero()
-                && (there.state().isInSync() || !settings.cluster().isUnmanaged(call.resource()));
-        BackingDisks.DiskReport disk = disks.check(call, drbd, there.state(), mayRepair);
-        String resync = resyncs.words(drbd, there.state(), call.clock().now());
-        new ReplicaAttributes(call, drbd, facts).publish(there.state(), resync + disk.words());
-        new TwoPrimaries(call, drbd).disallowIfUnused(there.state());
-        writingAlone.see(call, drbd, facts, there.state());
-        DrbdPeers peers = DrbdPeers.of(facts, call, drbd.configuration(there.state()));
-        marks.update(there.state(), peers);
-        if (mayRepair) {
-          // A metadata write to a hanging disk would block all DRBD commands on this node.
-          if (!disk.busy()) {
-            marks.outdateDisk(there.state(), peers);
-          }
-          reconnection.attempt(call, drbd, there.state());
-          drbd.promoteNewDisks(there.state());
-        }
-        yield disk.addTo(role(there.state()));
-      }
+      case Found.There there -> check(call, drbd, there.state(), facts, marks);
     };
+  }
+
+  private AgentResult check(
+      AgentCall call, Drbd drbd, DrbdState state, Facts facts, ReplicaMarks marks)
+      throws InterruptedException {
+    // A probe also runs while the whole cluster is in maintenance mode.
+    boolean mayRepair =
+        !call.interval().isZero()
+            && (state.isInSync() || !settings.cluster().isUnmanaged(call.resource()));
+    BackingDisks.DiskReport disk = disks.check(call, drbd, state, mayRepair);
+    String resync = resyncs.words(drbd, state, call.clock().now());
+    new ReplicaAttributes(call, drbd, facts).publish(state, resync + disk.words());
+    new TwoPrimaries(call, drbd).disallowIfUnused(state);
+    writingAlone.see(call, drbd, facts, state);
+    DrbdPeers peers = DrbdPeers.of(facts, call, drbd.configuration(state));
+    marks.update(state, peers);
+    if (mayRepair) {
+      // A metadata write to a hanging disk would block all DRBD commands on this node.
+      if (!disk.busy()) {
+        marks.outdateDisk(state, peers);
+      }
+      reconnection.attempt(call, drbd, state);
+      drbd.promoteNewDisks(state);
+    }
+    if (MonitorRounds.includes(call) && disk.problem().isEmpty()) {
+      drbd.asSteady(state).ifPresent(replica -> steady.put(call.resource(), replica));
+    }
+    return disk.addTo(role(state));
   }
 
   /** The result is degraded if the replicas are not in sync or I/O is suspended. */
@@ -126,18 +163,8 @@ public final class DrbdAgent implements ResourceAgent {
     }
     EventFilter changes = new EventFilter(resource.get());
     Following stream =
-        call.commands()
-            .follow(
-                new Command(
-                    List.of("drbdsetup", "events2", "all"),
-                    Tools.environment(),
-                    Optional.empty(),
-                    false),
-                line -> {
-                  if (changes.worthALook(line)) {
-                    observer.changed();
-                  }
-                });
+        view.drbd().watch(call.resource(), call.commands(), changes::worthALook, observer::changed);
+    observer.changed(); // A stream that is already open does not repeat the latest events.
     return stream::close;
   }
 
@@ -157,12 +184,13 @@ public final class DrbdAgent implements ResourceAgent {
       case Found.There there
           when !there.state().volumes().isEmpty() && !there.state().isGivenUp() ->
           started(call, drbd);
-      case Found.There there -> begun(call, drbd, "adjust");
-      case Found.Absent absent -> begun(call, drbd, "up");
+      case Found.There there -> begun(call, drbd, DrbdAction.ADJUST);
+      case Found.Absent absent -> begun(call, drbd, DrbdAction.UP);
     };
   }
 
-  private AgentResult begun(AgentCall call, Drbd drbd, String command) throws InterruptedException {
+  private AgentResult begun(AgentCall call, Drbd drbd, DrbdAction command)
+      throws InterruptedException {
     return AgentResult.inOrder(
         () -> marks(call, drbd).beforeAttach(),
         () -> disks.withAdvice(call, drbd, drbd.bringUp(command)),
@@ -249,7 +277,7 @@ public final class DrbdAgent implements ResourceAgent {
       if (state.isPrimary()) {
         // DRBD 8.4 promotes one device after another, and reports Primary after the first.
         return AgentResult.inOrder(
-            () -> state.volumes().size() > 1 ? drbd.admin("primary") : AgentResult.OK,
+            () -> state.volumes().size() > 1 ? drbd.admin(DrbdAction.PRIMARY) : AgentResult.OK,
             () -> done(call));
       }
       DrbdPeers peers = peers(call, drbd, state);
@@ -261,7 +289,7 @@ public final class DrbdAgent implements ResourceAgent {
         AgentResult said =
             AgentResult.inOrder(
                 () -> new TwoPrimaries(call, drbd).allowForMigration(state),
-                () -> drbd.admin("primary"));
+                () -> drbd.admin(DrbdAction.PRIMARY));
         if (isUnanswered(said)) {
           return said;
         }

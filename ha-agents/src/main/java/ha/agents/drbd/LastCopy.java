@@ -1,5 +1,8 @@
 package ha.agents.drbd;
 
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdState;
+import ha.host.drbd.DrbdStatistics;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.Optional;
@@ -63,7 +66,7 @@ final class LastCopy {
     }
     wasMissing = false;
     if (pausedSince.filter(since -> since.plus(RESYNC_RETRY).before(now)).isPresent()
-        && commands.admin("resume-sync")) {
+        && commands.admin(DrbdAction.RESUME_SYNC)) {
       pausedSince = Optional.empty();
     }
     if (pausedSince.isPresent() && state.isResyncing()) {
@@ -96,12 +99,12 @@ final class LastCopy {
     }
     if (attachedAt.isPresent()) {
       if (resyncing && state.isConnected() && pausedSince.isEmpty()) {
-        commands.admin("pause-sync");
+        commands.admin(DrbdAction.PAUSE_SYNC);
       } else {
         failWaitingRequests(commands);
       }
     }
-    if (commands.canAttach() && commands.admin("attach")) {
+    if (commands.canAttach() && commands.admin(DrbdAction.ATTACH)) {
       attachedAt = Optional.of(now);
       suspendedSince = Optional.empty();
       wasMissing = false;

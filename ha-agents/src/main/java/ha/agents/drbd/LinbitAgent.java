@@ -8,6 +8,7 @@ import ha.agents.ClusterView.Facts;
 import ha.agents.Operation;
 import ha.agents.ResourceAgent;
 import ha.agents.drbd.Drbd.Found;
+import ha.host.drbd.DrbdState;
 import ha.model.definition.AgentRef;
 import java.nio.file.Path;
 import java.util.Optional;

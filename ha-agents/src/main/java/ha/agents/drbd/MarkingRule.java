@@ -1,6 +1,7 @@
 package ha.agents.drbd;
 
-import ha.agents.drbd.DrbdState.Connection;
+import ha.host.drbd.DrbdState;
+import ha.host.drbd.DrbdState.Connection;
 import ha.model.NodeName;
 import ha.model.ledger.OutdatedCause;
 import java.util.List;

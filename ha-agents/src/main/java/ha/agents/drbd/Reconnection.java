@@ -3,6 +3,8 @@ package ha.agents.drbd;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.ClusterView;
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdState;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.Map;
@@ -35,7 +37,7 @@ final class Reconnection {
       return;
     }
     notBefore.put(state.resource(), now.plus(MIN_INTERVAL));
-    AgentResult result = drbd.adminBriefly("connect");
+    AgentResult result = drbd.adminBriefly(DrbdAction.CONNECT);
     if (!(result instanceof AgentResult.Ok)) {
       LOG.warn(
           "{} is not reconnected; the next monitor retries: {}", state.resource(), result.reason());

@@ -2,6 +2,7 @@ package ha.agents.drbd;
 
 import ha.agents.AgentCall;
 import ha.agents.ClusterView.Facts;
+import ha.host.drbd.DrbdState;
 import ha.model.ledger.ReplicaEvidence;
 import java.util.Optional;
 

@@ -3,6 +3,8 @@ package ha.agents.drbd;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.ClusterView;
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdState;
 import ha.model.NodeName;
 import ha.model.ledger.OutdatedCause;
 import ha.model.ledger.ReplicaEvidence;
@@ -56,6 +58,10 @@ final class ReplicaMarks {
     return refusal.<AgentResult>map(AgentResult::failed).orElse(AgentResult.OK);
   }
 
+  boolean exist() {
+    return !epochs.isEmpty();
+  }
+
   /** A peer outside the cluster has no agent, so it could never confirm a mark. */
   private boolean isOnlyReplicaInCluster() throws InterruptedException {
     Set<String> hosts = drbd.configuration().hosts();
@@ -100,7 +106,7 @@ final class ReplicaMarks {
         peers.missing(state).keySet().stream()
             .anyMatch(node -> peers.present().contains(node) && !marked.contains(node));
     if (marked.contains(call.node()) && betterPeer && !state.isPrimary() && state.isConsistent()) {
-      drbd.adminBriefly("outdate");
+      drbd.adminBriefly(DrbdAction.OUTDATE);
     }
   }
 

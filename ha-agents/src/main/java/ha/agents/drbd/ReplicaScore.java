@@ -1,5 +1,6 @@
 package ha.agents.drbd;
 
+import ha.host.drbd.DrbdState;
 import ha.model.Score;
 import ha.model.snapshot.Standing;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package ha.agents.drbd;
 
+import ha.host.drbd.DrbdState;
+import ha.host.drbd.DrbdStatistics;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.Map;

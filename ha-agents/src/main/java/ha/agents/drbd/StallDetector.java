@@ -1,5 +1,6 @@
 package ha.agents.drbd;
 
+import ha.host.drbd.DrbdStatistics;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package ha.agents.drbd;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.Operation;
+import ha.host.drbd.DrbdState;
 import ha.model.definition.MigrationVolumes;
 import ha.model.snapshot.Standing;
 import org.slf4j.Logger;

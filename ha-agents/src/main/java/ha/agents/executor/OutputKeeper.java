@@ -18,7 +18,15 @@ final class OutputKeeper implements Commands {
 
   @Override
   public CommandOutcome run(Command command, MonoTime deadline) throws InterruptedException {
-    CommandOutcome outcome = commands.run(command, deadline);
+    return keep(commands.run(command, deadline));
+  }
+
+  @Override
+  public CommandOutcome query(Command command, MonoTime deadline) throws InterruptedException {
+    return keep(commands.query(command, deadline));
+  }
+
+  private CommandOutcome keep(CommandOutcome outcome) {
     if (!outcome.output().isEmpty()) {
       last = outcome.output();
     }

@@ -10,6 +10,8 @@ import ha.agents.AgentResult.Unknown;
 import ha.agents.OcfCodes;
 import ha.model.MonoTime;
 import ha.model.OperationKey;
+import ha.model.definition.AgentRef;
+import ha.model.definition.AgentTrait;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -25,6 +27,7 @@ final class RecurringOperation {
   private Optional<AgentResult> first = Optional.empty();
   private Optional<AgentResult> last = Optional.empty();
   private Optional<MonoTime> next = Optional.empty();
+  private Optional<MonoTime> lastDue = Optional.empty();
   private boolean hasRun;
   private int timeouts;
   private boolean again;
@@ -68,6 +71,7 @@ final class RecurringOperation {
   /** The next run begins. */
   void comesNow() {
     soon = false;
+    lastDue = next;
     next = Optional.empty();
   }
 
@@ -125,8 +129,20 @@ final class RecurringOperation {
    */
   private MonoTime afterInterval(MonoTime now) {
     Duration interval = key().interval();
+    // A slow monitor keeps its whole pause, so that it cannot occupy an overloaded host.
+    boolean slow = lastDue.filter(at -> at.plus(interval.dividedBy(2)).before(now)).isPresent();
+    if (runsInRounds() && !slow) {
+      return now.plus(interval.minusNanos(Math.floorMod(now.nanos(), interval.toNanos())));
+    }
     long grain = Math.clamp(interval.toNanos() / GRAIN_SHARE, 1, COARSEST_GRAIN.toNanos());
     MonoTime due = now.plus(interval);
     return due.plus(Duration.ofNanos(Math.floorMod(-due.nanos(), grain)));
+  }
+
+  /** These monitors share their queries; see {@link ha.host.view.ToolView}. */
+  private boolean runsInRounds() {
+    AgentRef agent = request.action().agent();
+    return agent.standard().equals(AgentRef.BUILT_IN)
+        && (agent.has(AgentTrait.VIRTUAL_MACHINE) || agent.has(AgentTrait.DRBD));
   }
 }

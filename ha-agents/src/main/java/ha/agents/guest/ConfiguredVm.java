@@ -4,6 +4,8 @@ import ha.agents.libvirt.LibvirtDefinition;
 import ha.agents.vm.VmDefinition;
 import ha.agents.vm.VmParameters;
 import ha.agents.xen.XenDefinition;
+import ha.host.libvirt.LibvirtDriver;
+import ha.host.xen.XenDriver;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Shell;
@@ -109,11 +111,8 @@ public record ConfiguredVm(Primitive resource) {
    * node}. Its exit ends the SSH connection, so the terminal never reaches a shell.
    */
   public List<String> consoleCommand(NodeName here, NodeName node, List<String> sshOptions) {
-    String uri = libvirtUri();
     List<String> local =
-        isXen()
-            ? List.of("xl", "console", "--", domainName())
-            : List.of("virsh", "--quiet", "--connect=" + uri, "console", "--", domainName());
+        (isXen() ? XenDriver.XL : new LibvirtDriver(libvirtUri())).console(domainName());
     return node.equals(here) ? local : overSsh(node, "-t", sshOptions, local);
   }
 

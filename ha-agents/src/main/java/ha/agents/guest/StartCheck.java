@@ -8,6 +8,7 @@ import ha.agents.vm.HypervisorState;
 import ha.agents.vm.VmDefinition;
 import ha.agents.xen.XenDefinition;
 import ha.agents.xen.XenQueries;
+import ha.host.xen.XenDriver;
 import ha.model.Sha256;
 import ha.model.Sizes;
 import ha.model.snapshot.GuestDigest;
@@ -65,7 +66,7 @@ public final class StartCheck {
       state =
           Optional.of(
               type == HypervisorType.XEN
-                  ? new XenQueries(queries).state()
+                  ? new XenQueries(queries).state(host.view().xenDomains())
                   : new LibvirtQueries(queries, connection).state());
     }
     return state.get();
@@ -167,7 +168,7 @@ public final class StartCheck {
     try {
       if (type == HypervisorType.XEN) {
         host.write(file, text + "\n");
-        new XenQueries(queries).dryRun(file);
+        queries.read(XenDriver.XL.dryRun(file));
       } else {
         host.write(file, LibvirtQueries.withoutScripts(text));
         new LibvirtQueries(queries, connection).dryRun(file);

@@ -1,6 +1,6 @@
 package ha.agents.libvirt;
-import ha.pacemaker.cib.XmlElement;
 
+import ha.model.xml.XmlTree;
 import ha.vm.PendingChange;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ record DomainHardware(Map<String, String> settings, Map<String, String> writable
   private static final String CPUS = "CPUs";
 
   static DomainHardware of(DomainXml xml) {
-    XmlElement root = xml.root();
+    XmlTree root = xml.root();
     Map<String, String> settings = new TreeMap<>();
     Map<String, String> writable = new TreeMap<>();
     // With NUMA cells, libvirt calculates the size.
@@ -41,7 +41,7 @@ record DomainHardware(Map<String, String> settings, Map<String, String> writable
             .orElse("1"));
     settings.put("host devices", "" + root.all("devices/hostdev").size());
     Set<String> targets = new TreeSet<>();
-    for (XmlElement disk : root.all("devices/disk")) {
+    for (XmlTree disk : root.all("devices/disk")) {
       String target = String.join("", disk.attributes("target", "dev"));
       targets.add(target);
       if (List.of("disk", "lun").contains(disk.attribute("device").orElse("disk"))
@@ -63,7 +63,7 @@ record DomainHardware(Map<String, String> settings, Map<String, String> writable
     return values.sorted().reduce((one, next) -> one + " " + next).orElse(NONE);
   }
 
-  private static String source(XmlElement device, String... attributes) {
+  private static String source(XmlTree device, String... attributes) {
     return Stream.of(attributes)
         .flatMap(name -> device.attributes("source", name).stream())
         .findFirst()

@@ -10,10 +10,11 @@ import ha.agents.command.ProcessView;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Inactive;
 import ha.agents.libvirt.DomainStatus.OutOfTime;
-import ha.agents.libvirt.DomainStatus.Phase;
 import ha.agents.libvirt.DomainStatus.Unreachable;
-import ha.agents.libvirt.Virsh.MigrationMark;
 import ha.agents.vm.ResumePermit;
+import ha.host.libvirt.DomainState;
+import ha.host.libvirt.DomainState.Phase;
+import ha.host.libvirt.LibvirtMigration.MigrationMark;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.List;
@@ -38,8 +39,16 @@ record DomainMonitor(
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration MAX_STATE_CHANGE = Duration.ofSeconds(8);
 
-  AgentResult run() throws InterruptedException {
+  AgentResult run(DomainWatches watches) throws InterruptedException {
     Virsh virsh = Virsh.local(call);
+    // The view knows only the domain's name, so QEMU must confirm the UUID.
+    if (domain.uuid().isPresent()
+        && watches.isStillRunning(virsh, domain.name())
+        && processes.ofRunning(domain, call.clock().now())
+            instanceof Seen.Known(List<ProcessView> own)
+        && !own.isEmpty()) {
+      return result(new Active(domain.uuid().get(), DomainState.RUNNING), own);
+    }
     MonoTime end = call.clock().now().plus(MAX_STATE_CHANGE);
     while (true) {
       MonoTime asked = call.clock().now();
@@ -113,7 +122,7 @@ record DomainMonitor(
                   + " and then run virsh resume "
                   + active.uuid());
       case CHANGING ->
-          expected && active.isMigrating()
+          expected && active.state().isMigrating()
               ? new Ok(true, active.sentence())
               : AgentResult.failed(active.sentence() + ", and its state is not changing");
       case CRASHED -> AgentResult.failed(active.sentence());

@@ -1,44 +1,20 @@
 package ha.agents.libvirt;
 
 import ha.agents.AgentResult;
+import ha.host.libvirt.DomainState;
+import ha.host.libvirt.DomainState.Phase;
 import java.util.Optional;
 
 /** libvirt's answer to a query about one domain. */
 sealed interface DomainStatus {
-  /**
-   * The domain is active.
-   *
-   * @param description the output of {@code virsh domstate --reason}, such as "paused (user)"
-   */
-  record Active(String uuid, String description) implements DomainStatus {
+  /** The domain is active. */
+  record Active(String uuid, DomainState state) implements DomainStatus {
     Phase phase() {
-      return switch (description) {
-        case "paused (I/O error)" -> Phase.IO_ERROR;
-        case "paused (migrating)", "paused (starting up)", "paused (shutting down)" ->
-            Phase.CHANGING;
-        case "paused (watchdog)" -> Phase.WATCHDOG;
-        case "paused (crashed)", "paused (post-copy failed)" -> Phase.CRASHED;
-        default ->
-            switch (stateName(description)) {
-              case "running", "idle" -> Phase.RUNNING;
-              case "paused", "pmsuspended" -> Phase.PAUSED;
-              case "crashed" -> Phase.CRASHED;
-              default -> Phase.CHANGING;
-            };
-      };
-    }
-
-    /** The guest has suspended itself to memory, so {@code virsh resume} does not apply. */
-    boolean isAsleep() {
-      return stateName(description).equals("pmsuspended");
-    }
-
-    boolean isMigrating() {
-      return description.equals("paused (migrating)");
+      return state.phase();
     }
 
     String sentence() {
-      return "libvirt reports the domain as " + description;
+      return "libvirt reports the domain as " + state.description();
     }
   }
 
@@ -58,21 +34,6 @@ sealed interface DomainStatus {
 
   /** The operation's time ended before libvirt answered. */
   record OutOfTime(AgentResult result) implements DomainStatus {}
-
-  enum Phase {
-    RUNNING,
-    PAUSED,
-    IO_ERROR,
-    WATCHDOG,
-    /** Starting, shutting down or migrating. */
-    CHANGING,
-    CRASHED
-  }
-
-  /** The output of {@code virsh domstate --reason} without the reason. */
-  static String stateName(String description) {
-    return description.replaceFirst(" \\(.*", "");
-  }
 
   default boolean is(Phase phase) {
     return this instanceof Active active && active.phase() == phase;

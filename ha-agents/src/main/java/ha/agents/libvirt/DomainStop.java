@@ -10,10 +10,11 @@ import ha.agents.command.Signals;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Inactive;
 import ha.agents.libvirt.DomainStatus.OutOfTime;
-import ha.agents.libvirt.DomainStatus.Phase;
 import ha.agents.libvirt.DomainStatus.Unreachable;
 import ha.agents.vm.GuestShutdown;
 import ha.agents.vm.ResumePermit;
+import ha.host.libvirt.DomainState.Phase;
+import ha.host.libvirt.LibvirtDriver;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import java.time.Duration;
@@ -81,11 +82,12 @@ record DomainStop(
   private void pressButton(DomainStatus status, ClusterView cluster) throws InterruptedException {
     String id =
         status instanceof Active active ? active.uuid() : domain.uuid().orElse(domain.name());
+    LibvirtDriver driver = virsh(cluster).driver();
     if (status instanceof Active) {
       // A migration continues in libvirtd after its client has died.
-      virsh(cluster).run("domjobabort", id);
+      virsh(cluster).run(driver.migration(id).abort());
     }
-    virsh(cluster).run("shutdown", id);
+    virsh(cluster).run(driver.shutdown(id));
   }
 
   /** Resumes a paused guest. Returns the result of the stop if the guest cannot shut down. */
@@ -103,7 +105,10 @@ record DomainStop(
           yield Optional.of(
               GuestShutdown.unclean(active.sentence() + ", and it cannot be resumed safely"));
         }
-        virsh.run(active.isAsleep() ? "dompmwakeup" : "resume", active.uuid());
+        virsh.run(
+            active.state().isAsleep()
+                ? virsh.driver().wakeUp(active.uuid())
+                : virsh.driver().resume(active.uuid()));
         yield Optional.empty();
       }
     };
@@ -139,7 +144,7 @@ record DomainStop(
         return result;
       }
       if (status instanceof Active active) {
-        virsh.run("destroy", active.uuid());
+        virsh.run(virsh.driver().destroy(active.uuid()));
         status = virsh.status(domain);
       }
       Seen<List<ProcessView>> seen = processes.of(domain);

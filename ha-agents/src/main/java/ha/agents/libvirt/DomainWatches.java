@@ -1,48 +1,61 @@
 package ha.agents.libvirt;
 
+import ha.agents.AgentCall;
+import ha.agents.MonitorRounds;
 import ha.agents.Observer;
-import ha.agents.Tools;
 import ha.agents.Watch;
-import ha.agents.command.Command;
 import ha.agents.command.Following;
-import ha.agents.command.Pause;
+import ha.agents.command.ProcessExits;
 import ha.agents.command.ProcessView;
-import ha.agents.command.Signals;
+import ha.host.libvirt.DomainStats;
+import ha.host.libvirt.LifecycleEvent;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler;
+import ha.host.view.ToolView;
+import ha.model.MonoTime;
+import ha.model.ResourceId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Requests a monitor when a domain of one libvirt daemon changes. All domains share one {@code
- * virsh event} process. Events are lost while libvirtd is down and until virsh has reconnected, so
- * the QEMU processes are polled too. Thread-safe.
+ * The libvirt agent's use of the host view. Events are lost while libvirtd is down and until virsh
+ * has reconnected, so the QEMU processes are watched too. Thread-safe.
  */
 final class DomainWatches {
-  private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration FILE_CHECK = Duration.ofSeconds(1);
 
-  /** Older versions of virsh do not quote the name. */
-  private static final Pattern EVENT = Pattern.compile(" for domain '?(.+?)'?: ");
-
-  /** A signal to QEMU is reported as a host request. */
-  private static final String GUEST_SHUTDOWN = "Shutdown Finished after guest request";
-
-  private static final int POLLS_PER_FILE_CHECK = 10;
+  /**
+   * A query that waits for a hung QEMU occupies one of libvirtd's few threads until QEMU answers.
+   */
+  private static final Duration COUNTER_PAUSE = Duration.ofMinutes(10);
 
   private record WatchedDomain(
-      String name,
-      Set<Long> pids,
-      Observer observer,
-      AtomicBoolean poweredOff,
-      BooleanSupplier modified) {}
+      String name, AtomicBoolean poweredOff, BooleanSupplier modified, Runnable changed) {
+    boolean isConcernedBy(String line) {
+      Optional<LifecycleEvent> own =
+          LifecycleEvent.parse(line).filter(event -> event.domain().equals(name));
+      own.filter(event -> event.isGuestPowerOff() || event.isResume())
+          .ifPresent(event -> poweredOff.set(event.isGuestPowerOff()));
+      return own.isPresent();
+    }
+  }
 
+  private final ToolView<Map<String, DomainStats>> view;
   private final List<WatchedDomain> domains = new CopyOnWriteArrayList<>();
-  private Watch shared = Watch.NONE;
+  private final PeriodicTask fileCheck =
+      TaskScheduler.shared()
+          .onRequest("domain-files", TaskScheduler.Urgency.URGENT, this::checkFiles);
+  private volatile Optional<MonoTime> noCountersUntil = Optional.empty();
+
+  DomainWatches(ToolView<Map<String, DomainStats>> view) {
+    this.view = view;
+  }
 
   /** True if the guest has powered itself off since its watch began. */
   boolean hasPoweredOff(String name) {
@@ -51,70 +64,77 @@ final class DomainWatches {
   }
 
   /**
+   * True if a recurring monitor can rely on the view. Otherwise it must ask libvirt about its
+   * domain.
+   */
+  boolean isStillRunning(Virsh virsh, String name) throws InterruptedException {
+    AgentCall call = virsh.call();
+    if (!MonitorRounds.includes(call) || !view.wasQuiet(call.resource())) {
+      return false;
+    }
+    boolean withCounters = noCountersUntil.filter(call.clock().now()::before).isEmpty();
+    try {
+      return view.read(
+              MonitorRounds.of(call, call.share(6, Virsh.LOCAL_RESPONSE_TIMEOUT)),
+              virsh.driver().allStats(withCounters))
+          .map(all -> all.get(name))
+          .filter(DomainStats::running)
+          .isPresent();
+    } catch (TimeoutException e) {
+      noCountersUntil = Optional.of(call.clock().now().plus(COUNTER_PAUSE));
+      return false;
+    }
+  }
+
+  /**
    * @param modified polled for changes that cause no event, such as an external snapshot
    */
-  synchronized Watch add(
-      Virsh virsh,
+  Watch add(
+      AgentCall call,
       String name,
       List<ProcessView> qemu,
       BooleanSupplier modified,
       Observer observer) {
+    ResourceId resource = call.resource();
     WatchedDomain domain =
         new WatchedDomain(
-            name, ConcurrentHashMap.newKeySet(), observer, new AtomicBoolean(), modified);
-    qemu.forEach(process -> domain.pids().add(process.pid()));
-    if (domains.isEmpty()) {
-      shared = start(virsh);
+            name,
+            new AtomicBoolean(),
+            modified,
+            () -> {
+              view.outdate(resource, true);
+              observer.changed();
+            });
+    synchronized (this) {
+      domains.add(domain);
+      fileCheck.repeatEvery(FILE_CHECK);
     }
-    domains.add(domain);
-    return () -> remove(domain);
+    Following events =
+        view.watch(resource, call.commands(), domain::isConcernedBy, observer::changed);
+    qemu.forEach(process -> ProcessExits.afterExit(process.pid(), () -> exited(domain)));
+    return () -> {
+      events.close();
+      remove(domain);
+    };
   }
 
   private synchronized void remove(WatchedDomain domain) {
     if (domains.remove(domain) && domains.isEmpty()) {
-      shared.close();
+      fileCheck.stopRepeating();
     }
   }
 
-  private Watch start(Virsh virsh) {
-    Command command =
-        Command.of(virsh.commandLine("event", "--loop", "--event=lifecycle"), Tools.environment());
-    Following events = virsh.call().commands().follow(command, this::onEvent);
-    Thread poller = Thread.ofPlatform().daemon().name("qemu-exits").start(this::pollProcesses);
-    return () -> {
-      events.close();
-      poller.interrupt();
-    };
-  }
-
-  private void onEvent(String line) {
-    Matcher event = EVENT.matcher(line);
-    if (event.find()) {
-      String change = line.substring(event.end()).strip();
-      domains.stream()
-          .filter(domain -> domain.name().equals(event.group(1)))
-          .forEach(domain -> {
-            if (change.equals(GUEST_SHUTDOWN) || change.startsWith("Resumed")) {
-              domain.poweredOff().set(change.equals(GUEST_SHUTDOWN));
-            }
-            domain.observer().changed();
-          });
+  private void exited(WatchedDomain domain) {
+    if (domains.contains(domain)) {
+      domain.changed().run();
     }
   }
 
-  private void pollProcesses() {
-    try {
-      for (long round = 1; ; round++) {
-        Pause.of(POLL);
-        for (WatchedDomain domain : domains) {
-          if (domain.pids().removeIf(pid -> !Signals.exists(pid))
-              || (round % POLLS_PER_FILE_CHECK == 0 && domain.modified().getAsBoolean())) {
-            domain.observer().changed();
-          }
-        }
+  private void checkFiles() {
+    for (WatchedDomain domain : domains) {
+      if (domain.modified().getAsBoolean()) {
+        domain.changed().run();
       }
-    } catch (InterruptedException e) {
-      // The last watch was closed.
     }
   }
 }

@@ -1,7 +1,7 @@
 package ha.agents.libvirt;
-import ha.model.xml.InvalidXmlException;
-import ha.pacemaker.cib.XmlElement;
 
+import ha.model.xml.InvalidXmlException;
+import ha.model.xml.XmlTree;
 import ha.vm.FirmwareXml;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -10,21 +10,39 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A domain's XML, as libvirt's "Domain XML format" describes it. */
-record DomainXml(String text, XmlElement root) {
+record DomainXml(String text, XmlTree root) {
   private static final String UNIT_PREFIXES = "kmgtpe";
   private static final Set<String> SHARED_FILE_SYSTEMS =
       Set.of("ocfs2", "gfs2", "nfs", "nfs4", "ceph", "cifs", "fuse.glusterfs");
 
-/** Throws {@link InvalidXmlException}. */
-static DomainXml parse(String text) {
-  XmlElement root = XmlElement.parse(text);
-  if (!root.name().equals("domain")) { throw new InvalidXmlException(0, "the root element must be <domain>"); }
-  return new DomainXml(text, root);
-}
+  private static final int MAX_CACHED = 256;
+
+  /** Each monitor and each host check needs the same definitions again. */
+  private static final Map<String, DomainXml> PARSED = new ConcurrentHashMap<>();
+
+  /**
+   * Throws {@link InvalidXmlException}. The result is shared, so its elements must not be changed.
+   */
+  static DomainXml parse(String text) {
+    if (PARSED.size() > MAX_CACHED) {
+      PARSED.clear();
+    }
+    return PARSED.computeIfAbsent(text, DomainXml::read);
+  }
+
+  private static DomainXml read(String text) {
+    XmlTree root = XmlTree.parse(text);
+    if (!root.name().equals("domain")) {
+      throw new InvalidXmlException(0, "the root element must be <domain>");
+    }
+    return new DomainXml(text, root);
+  }
 
   ManagedDomain domain(String name) {
     return new ManagedDomain(name, uuid(), memoryBytes(), number("vcpu").orElse(1L));

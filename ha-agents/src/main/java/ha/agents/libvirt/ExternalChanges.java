@@ -1,5 +1,4 @@
 package ha.agents.libvirt;
-import ha.model.xml.InvalidXmlException;
 
 import ha.agents.ActiveMark;
 import ha.agents.AgentCall;
@@ -14,10 +13,12 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.DiskOverlay;
+import ha.model.xml.InvalidXmlException;
 import ha.vm.PendingChange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,11 +31,14 @@ import java.util.function.BooleanSupplier;
 
 /** Detects changes that were made with virsh, and records overlays in the cluster state. */
 final class ExternalChanges {
-  private static final Duration MAX_DUMP_AGE = Duration.ofMinutes(1);
+  private static final Duration MAX_DUMP_AGE = Duration.ofHours(1);
   private static final Duration MAX_COMMIT_WAIT = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofMillis(50);
 
-  private record DomainDump(DomainXml xml, Optional<FileTime> modified, MonoTime expires) {}
+  /** libvirtd replaces the file, so its identity separates two changes with one timestamp. */
+  private record FileVersion(FileTime time, long bytes, Object identity) {}
+
+  private record DomainDump(DomainXml xml, Optional<FileVersion> modified, MonoTime expires) {}
 
   private final Path system;
   private final ClusterView cluster;
@@ -200,18 +204,21 @@ final class ExternalChanges {
 
   /** Returns true once after each change of the running domain. */
   BooleanSupplier modifications(ManagedDomain domain) {
-    AtomicReference<Optional<FileTime>> last = new AtomicReference<>(modified(domain));
+    AtomicReference<Optional<FileVersion>> last = new AtomicReference<>(modified(domain));
     return () -> {
-      Optional<FileTime> now = modified(domain);
+      Optional<FileVersion> now = modified(domain);
       return !last.getAndSet(now).equals(now) && now.isPresent();
     };
   }
 
   /** libvirtd rewrites this file when the domain changes. Checking it saves most virsh calls. */
-  private Optional<FileTime> modified(ManagedDomain domain) {
+  private Optional<FileVersion> modified(ManagedDomain domain) {
     try {
-      return Optional.of(
-          Files.getLastModifiedTime(system.resolve("run/libvirt/qemu/" + domain.name() + ".xml")));
+      BasicFileAttributes file =
+          Files.readAttributes(
+              system.resolve("run/libvirt/qemu/" + domain.name() + ".xml"),
+              BasicFileAttributes.class);
+      return Optional.of(new FileVersion(file.lastModifiedTime(), file.size(), file.fileKey()));
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -219,7 +226,7 @@ final class ExternalChanges {
 
   private Optional<DomainXml> dump(Virsh virsh, ManagedDomain domain) throws InterruptedException {
     AgentCall call = virsh.call();
-    Optional<FileTime> modified = modified(domain);
+    Optional<FileVersion> modified = modified(domain);
     DomainDump last = dumps.get(call.resource());
     MonoTime now = call.clock().now();
     if (last != null
@@ -231,7 +238,7 @@ final class ExternalChanges {
     // Without an ID, the XML is the stored definition of a domain that has just stopped.
     Optional<DomainXml> xml =
         virsh
-            .read("dumpxml", domain.uuid().orElse(domain.name()))
+            .read(virsh.driver().xml(domain.uuid().orElse(domain.name())))
             .flatMap(ExternalChanges::parse)
             .filter(live -> live.root().attribute("id").isPresent());
     xml.ifPresent(

@@ -1,6 +1,4 @@
 package ha.agents.libvirt;
-import ha.model.xml.InvalidXmlException;
-import ha.pacemaker.cib.XmlElement;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 
 /**
  * Decides when a hung guest counts as failed. The cluster then restarts it like any failed
@@ -28,11 +25,9 @@ final class HungGuests {
   private static final String TIMEOUT = "hang-timeout";
   private static final Duration MIN_TIMEOUT = Duration.ofSeconds(30);
   private static final int MAX_RESTARTS_PER_HOUR = 3;
-  private static final String AGENT_CHANNEL = "org.qemu.guest_agent.0";
-  private static final Pattern REQUEST_COUNTER = Pattern.compile("\\.(rd|wr|fl)\\.reqs=");
 
-  /** Since when a guest has been unresponsive, with these disk request counters. */
-  private record Unresponsive(MonoTime since, List<String> counters) {}
+  /** Since when a guest has been unresponsive, with this number of disk requests. */
+  private record Unresponsive(MonoTime since, long requests) {}
 
   /** The state of one guest. It needs no lock, because a resource runs one operation at a time. */
   private static final class WatchedGuest {
@@ -84,12 +79,11 @@ final class HungGuests {
     MonoTime now = call.clock().now();
     guest.silence =
         virsh
-            .read("domstats", "--block", uuid)
-            .map(stats -> stats.lines().filter(REQUEST_COUNTER.asPredicate()).toList())
-            .map(counters ->
+            .read(virsh.driver().diskRequests(uuid))
+            .map(requests ->
                 earlier
-                    .filter(silence -> silence.counters().equals(counters))
-                    .orElseGet(() -> new Unresponsive(now, counters)));
+                    .filter(silence -> silence.requests() == requests)
+                    .orElseGet(() -> new Unresponsive(now, requests)));
     return guest.silence.filter(s -> !now.before(s.since().plus(timeout.get()))).isPresent()
         ? fail(call, symptom + ", and the guest has stopped using its disks")
         : new Ok(true, symptom);
@@ -123,22 +117,12 @@ final class HungGuests {
     return hung;
   }
 
-  /** The channel is disconnected while the guest boots, and after its agent was stopped. */
   private static boolean isUnresponsive(Virsh virsh, String uuid) throws InterruptedException {
     // A virsh that is too slow to answer is no evidence against the guest.
     if (!(virsh.pingGuestAgent(uuid) instanceof ToolRun.Answer.Exited ping) || ping.ok()) {
       return false;
     }
-    try {
-      return XmlElement.parse(virsh.read("dumpxml", uuid).orElse(""))
-          .all("devices/channel/target")
-          .stream()
-          .anyMatch(target ->
-              target.attribute("name").equals(Optional.of(AGENT_CHANNEL))
-                  && target.attribute("state").equals(Optional.of("connected")));
-    } catch (InvalidXmlException e) {
-      return false;
-    }
+    return virsh.read(virsh.driver().isAgentConnected(uuid)).orElse(false);
   }
 
   private AgentResult fail(AgentCall call, String symptom) {

@@ -1,5 +1,4 @@
 package ha.agents.libvirt;
-import ha.model.xml.InvalidXmlException;
 
 import ha.agents.ActiveMark;
 import ha.agents.AgentCall;
@@ -12,6 +11,7 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.AgentSettings;
 import ha.agents.AgentTable;
 import ha.agents.ClusterView;
+import ha.agents.MonitorRounds;
 import ha.agents.Observer;
 import ha.agents.ResourceAgent;
 import ha.agents.ResourceNotes;
@@ -21,16 +21,19 @@ import ha.agents.Watch;
 import ha.agents.WrongParameter;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Inactive;
-import ha.agents.libvirt.DomainStatus.Phase;
-import ha.agents.libvirt.Virsh.MigrationMark;
 import ha.agents.vm.BootWait;
 import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.ResumePermit;
 import ha.agents.vm.TypedGuest;
 import ha.agents.vm.VmParameters;
+import ha.host.libvirt.DomainState.Phase;
+import ha.host.libvirt.LibvirtDriver;
+import ha.host.libvirt.LibvirtMigration.MigrationMark;
+import ha.host.view.HostView;
 import ha.model.event.GuestEvents.GuestPoweredOff;
 import ha.model.system.PrivateFiles;
 import ha.model.system.TextFile;
+import ha.model.xml.InvalidXmlException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -64,13 +67,15 @@ public final class LibvirtAgent implements ResourceAgent {
   private final ResumePermit permit;
   private final ExternalChanges changes;
   private final DomainFirmware firmware;
-  private final Map<String, DomainWatches> watchesByUri = new ConcurrentHashMap<>();
+  private final HostView view;
+  private final Map<LibvirtDriver, DomainWatches> watchesByUri = new ConcurrentHashMap<>();
 
   public LibvirtAgent(AgentSettings settings, Path system) {
     this.scratchDirectory = settings.runDirectory().resolve("libvirt-xml");
     this.remembered = new ResourceNotes(settings.runDirectory().resolve("libvirt"));
     this.startPending = new ActiveMark(settings, "libvirt-starting");
     this.cluster = settings.cluster();
+    this.view = cluster.host();
     this.processes = new QemuProcesses(system.resolve("proc"));
     this.permit = new ResumePermit(settings);
     this.changes = new ExternalChanges(settings, system);
@@ -87,7 +92,12 @@ public final class LibvirtAgent implements ResourceAgent {
   public AgentResult perform(AgentCall call) throws InterruptedException {
     TypedGuest typed = new TypedGuest(call, cluster);
     Optional<AgentResult> early = typed.earlyResult();
-    return early.isPresent() ? early.get() : ResourceAgent.super.perform(typed.resolved());
+    return early.isPresent()
+        ? early.get()
+        : MonitorRounds.perform(
+            view.libvirt(Virsh.local(call).driver()),
+            call,
+            () -> ResourceAgent.super.perform(typed.resolved()));
   }
 
   @Override
@@ -108,7 +118,7 @@ public final class LibvirtAgent implements ResourceAgent {
     AgentResult result =
         new DomainMonitor(
                 call, domain, processes, hangs, permit, expected, startPending.isSet(call))
-            .run();
+            .run(watches(call));
     if (result instanceof Ok ok && domain.uuid().isPresent()) {
       remember(call, domain);
       return withExternalChanges(call, domain, ok);
@@ -164,7 +174,7 @@ public final class LibvirtAgent implements ResourceAgent {
     ManagedDomain domain = domain(call);
     return watches(call)
         .add(
-            Virsh.local(call),
+            call,
             domain.name(),
             processes.lastSeen(domain),
             changes.modifications(domain),
@@ -172,7 +182,8 @@ public final class LibvirtAgent implements ResourceAgent {
   }
 
   private DomainWatches watches(AgentCall call) {
-    return watchesByUri.computeIfAbsent(Virsh.local(call).uri(), _ -> new DomainWatches());
+    return watchesByUri.computeIfAbsent(
+        Virsh.local(call).driver(), driver -> new DomainWatches(view.libvirt(driver)));
   }
 
   @Override
@@ -224,7 +235,8 @@ public final class LibvirtAgent implements ResourceAgent {
       return AgentResult.failed("cannot write the domain's state files: " + e.getMessage());
     }
     changes.starting(call, xml);
-    Answer answer = Virsh.local(call).runUntil(call.deadline(), "create", file.toString());
+    Virsh virsh = Virsh.local(call);
+    Answer answer = virsh.runUntil(call.deadline(), virsh.driver().create(file));
     return AgentResult.inOrder(
         () -> answer instanceof Answer.Exited ? startPending.clear(call) : AgentResult.OK,
         () -> answer.result("virsh"),
@@ -293,7 +305,7 @@ public final class LibvirtAgent implements ResourceAgent {
 
   private static boolean isMovableWhilePaused(AgentCall call, Active domain)
       throws InterruptedException {
-    return !domain.isAsleep()
+    return !domain.state().isAsleep()
         && Virsh.local(call).migrationMark(domain.uuid()) == MigrationMark.NONE;
   }
 
@@ -314,9 +326,9 @@ public final class LibvirtAgent implements ResourceAgent {
                 ? virsh.migrationMark(active.uuid())
                 : MigrationMark.NONE;
         if (mark == MigrationMark.RESUME) {
-          virsh.run("resume", active.uuid());
+          virsh.run(virsh.driver().resume(active.uuid()));
         } else if (mark != MigrationMark.UNKNOWN) {
-          virsh.unmarkMigrating(active.uuid());
+          virsh.run(virsh.driver().migration(active.uuid()).removeMark());
           remember(call, domain.withUuid(active.uuid()));
           permit.grant(call);
           return monitor(call);
@@ -404,8 +416,9 @@ public final class LibvirtAgent implements ResourceAgent {
       return new Seen.Unclear<>(
           new Failed(Kind.NOT_INSTALLED, "the domain's XML file cannot be read: " + e));
     } catch (InvalidXmlException e) {
-      
-      return new Seen.Unclear<>(AgentResult.invalid("the domain's XML is invalid: " + e.getMessage()));
+
+      return new Seen.Unclear<>(
+          AgentResult.invalid("the domain's XML is invalid: " + e.getMessage()));
     }
   }
 }

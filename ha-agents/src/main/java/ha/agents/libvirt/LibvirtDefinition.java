@@ -1,7 +1,4 @@
 package ha.agents.libvirt;
-import ha.model.xml.DomainText;
-import ha.model.xml.InvalidXmlException;
-import ha.pacemaker.cib.XmlElement;
 
 import ha.agents.vm.HypervisorState;
 import ha.agents.vm.VmDefinition;
@@ -9,6 +6,9 @@ import ha.model.ClosestName;
 import ha.model.system.TextFile;
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.StartObstacle;
+import ha.model.xml.DomainText;
+import ha.model.xml.InvalidXmlException;
+import ha.model.xml.XmlTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +25,9 @@ public final class LibvirtDefinition implements VmDefinition {
    *
    * @throws IllegalArgumentException if it is invalid
    */
-public LibvirtDefinition(String text) { this.xml = DomainXml.parse(text); }
+  public LibvirtDefinition(String text) {
+    this.xml = DomainXml.parse(text);
+  }
 
   /** The line of the first syntax error, counted from the first line with text; 0 if none. */
   public static int malformedLine(String text) {
@@ -77,9 +79,9 @@ public LibvirtDefinition(String text) { this.xml = DomainXml.parse(text); }
 
   @Override
   public List<StartObstacle> requiredPaths() {
-    XmlElement root = xml.root();
+    XmlTree root = xml.root();
     List<StartObstacle> paths = new ArrayList<>();
-    for (XmlElement source : root.all("devices/disk/source")) {
+    for (XmlTree source : root.all("devices/disk/source")) {
       if (!source.attribute("startupPolicy").equals(Optional.of("optional"))) {
         source
             .attribute("file")
@@ -149,7 +151,7 @@ public LibvirtDefinition(String text) { this.xml = DomainXml.parse(text); }
   private static List<String> bridgesOf(String network, Path root) {
     try {
       Path file = root.resolve("etc/libvirt/qemu/networks/" + network + ".xml");
-      return XmlElement.parse(TextFile.readAny(file)).attributes("bridge", "name");
+      return XmlTree.parse(TextFile.readAny(file)).attributes("bridge", "name");
     } catch (IOException | InvalidXmlException e) {
       return List.of(); // The start check reports a missing network.
     }
@@ -212,4 +214,3 @@ public LibvirtDefinition(String text) { this.xml = DomainXml.parse(text); }
     }
   }
 }
-

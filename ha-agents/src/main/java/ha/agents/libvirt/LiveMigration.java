@@ -1,22 +1,23 @@
 package ha.agents.libvirt;
-import ha.model.xml.InvalidXmlException;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.ClusterView;
 import ha.agents.command.Following;
 import ha.agents.libvirt.DomainStatus.Active;
-import ha.agents.libvirt.DomainStatus.Phase;
 import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.VmParameters;
+import ha.host.libvirt.DomainState.Phase;
+import ha.host.libvirt.LibvirtDriver;
+import ha.host.libvirt.LibvirtMigration;
+import ha.host.libvirt.LifecycleEvent;
 import ha.model.MonoTime;
 import ha.model.definition.MigrationSettings;
+import ha.model.xml.InvalidXmlException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,8 +37,6 @@ final class LiveMigration {
 
   private static final Duration PORT_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Pattern NO_JOB = Pattern.compile("(?m)^Job type: +None");
-
   private final AgentCall call;
   private final ManagedDomain domain;
   private final String uuid;
@@ -46,6 +45,7 @@ final class LiveMigration {
   private final Virsh target;
   private final MigrationWatch watch;
   private final MigrationJob job;
+  private final LibvirtMigration commands;
   private final MigrationSettings settings;
   private final Optional<NativeTransport> nativeTransport;
   private final boolean paused;
@@ -61,6 +61,7 @@ final class LiveMigration {
     this.uuid = domain.uuid().orElseThrow();
     this.host = host;
     this.source = Virsh.local(call);
+    this.commands = source.driver().migration(uuid);
     this.job = new MigrationJob(source, uuid);
     this.settings = cluster.migrationSettings();
     this.nativeTransport = NativeTransport.to(host, settings);
@@ -68,7 +69,7 @@ final class LiveMigration {
     this.target =
         new Virsh(
             call,
-            uri.replace("%n", host.contains(":") ? "[" + host + "]" : host),
+            new LibvirtDriver(uri.replace("%n", host.contains(":") ? "[" + host + "]" : host)),
             Virsh.LOCAL_RESPONSE_TIMEOUT.plus(call.timeout().dividedBy(10)));
   }
 
@@ -81,8 +82,8 @@ final class LiveMigration {
     return result;
   }
 
-  private void onEvent(String line) {
-    if (suspended.isEmpty() && line.contains("Suspended")) {
+  private void onEvent(LifecycleEvent event) {
+    if (suspended.isEmpty() && event.isPause()) {
       suspended = Optional.of(call.clock().now());
     }
   }
@@ -138,8 +139,8 @@ final class LiveMigration {
   private AgentResult activateDisks() throws InterruptedException {
     return paused
         ? AgentResult.inOrder(
-            () -> source.run("resume", uuid).result("virsh"),
-            () -> source.run("suspend", uuid).result("virsh"))
+            () -> source.run(source.driver().resume(uuid)).result("virsh"),
+            () -> source.run(source.driver().pause(uuid)).result("virsh"))
         : AgentResult.OK;
   }
 
@@ -162,7 +163,10 @@ final class LiveMigration {
   }
 
   private AgentResult prepare() throws InterruptedException {
-    return source.markMigrating(uuid, paused, job.setLimits(settings.bandwidth())).result("virsh");
+    return source
+        .run(
+            source.driver().sequence(job.setLimits(settings.bandwidth()), commands.setMark(paused)))
+        .result("virsh");
   }
 
   /** A tunneled transfer uses the libvirt connection, so it is encrypted like that connection. */
@@ -170,11 +174,7 @@ final class LiveMigration {
     Duration forRollback = call.share(3, Duration.ofMinutes(1));
     MonoTime deadline = call.clock().now().plus(call.remaining().minus(forRollback));
     List<String> words =
-        new ArrayList<>(
-            List.of(
-                "migrate", "--live", "--p2p", "--suspend", "--auto-converge", "--abort-on-error"));
-    words.addAll(nativeTransport.map(NativeTransport::options).orElse(List.of("--tunnelled")));
-    words.addAll(List.of(uuid, target.uri()));
+        commands.start(target.driver(), nativeTransport.map(NativeTransport::target));
     LOG.info(
         "migrating {} to {}, transport: {}",
         call.resource(),
@@ -182,7 +182,7 @@ final class LiveMigration {
         nativeTransport.isPresent()
             ? "unencrypted TCP in the private network"
             : "tunnel through the libvirt connection");
-    AgentResult result = source.runUntil(deadline, words.toArray(String[]::new)).result("virsh");
+    AgentResult result = source.runUntil(deadline, words).result("virsh");
     // A firewall that rejects connections passes the port test.
     return nativeTransport.isPresent() && result instanceof AgentResult.Failed
         ? AgentResult.failed(
@@ -198,15 +198,15 @@ final class LiveMigration {
           "migration failed (" + error + "), but the domain is running on " + host);
     }
     if ((status.is(Phase.PAUSED) && !paused) || status.is(Phase.CHANGING)) {
-      source.run("resume", uuid);
+      source.run(source.driver().resume(uuid));
       status = source.status(domain);
     }
     if (status instanceof Active) {
-      source.unmarkMigrating(uuid, job.restoreLimits());
+      source.run(source.driver().sequence(job.restoreLimits(), commands.removeMark()));
     }
     // Even a complete copy is worthless: the source may have run and written since it was made.
     if (copy instanceof Active && target.isMarkedMigrating(uuid)) {
-      target.run("destroy", uuid);
+      target.run(target.driver().destroy(uuid));
     }
     return (status.is(Phase.RUNNING) || (paused && status.is(Phase.PAUSED))) && hasNoJob()
         ? AgentResult.failed(
@@ -222,7 +222,7 @@ final class LiveMigration {
       if (status instanceof DomainStatus.Inactive || (status instanceof Active && hasNoJob())) {
         return source.status(domain);
       }
-      source.run("domjobabort", uuid);
+      job.abort();
       if (!call.pause(POLL)) {
         return status;
       }
@@ -230,6 +230,6 @@ final class LiveMigration {
   }
 
   private boolean hasNoJob() throws InterruptedException {
-    return source.read("domjobinfo", uuid).filter(NO_JOB.asPredicate()).isPresent();
+    return source.read(commands.hasEnded()).orElse(false);
   }
 }

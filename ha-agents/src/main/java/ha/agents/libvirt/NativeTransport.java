@@ -5,12 +5,10 @@ import ha.model.vm.PrivateNetwork;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.DatagramSocket;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -67,12 +65,5 @@ public record NativeTransport(InetAddress target) {
     } catch (IOException e) {
       return Optional.of("the " + PORTS + " cannot be reached (" + e.getMessage() + ")");
     }
-  }
-
-  /** The options of {@code virsh migrate}. Without the second, QEMU listens on all addresses. */
-  List<String> options() {
-    String address = target.getHostAddress();
-    String host = target instanceof Inet6Address ? "[" + address + "]" : address;
-    return List.of("--migrateuri=tcp://" + host, "--listen-address=" + address);
   }
 }

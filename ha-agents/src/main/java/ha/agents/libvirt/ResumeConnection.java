@@ -1,5 +1,6 @@
 package ha.agents.libvirt;
 
+import ha.agents.AgentCall;
 import ha.agents.ToolRun;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;
@@ -7,8 +8,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,12 +47,12 @@ final class ResumeConnection {
   }
 
   private void runClient() {
-    List<String> words = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" <\"$0\"", "" + pipe));
-    words.addAll(target.commandLine());
+    AgentCall call = target.call();
     try {
-      String output =
-          new ToolRun(target.call()).read(words.toArray(String[]::new)).written().orElse("");
-      resumed = output.lines().anyMatch(line -> line.endsWith("running"));
+      resumed =
+          new ToolRun(call)
+              .query(call.remaining(), target.driver().resumeSession(pipe))
+              .orElse(false);
     } catch (InterruptedException e) {
       // The connection was closed.
     }
@@ -63,7 +62,7 @@ final class ResumeConnection {
   boolean resume(String uuid) throws InterruptedException {
     try {
       if (input.isPresent()) {
-        input.get().writeBytes("resume " + uuid + "; domstate " + uuid + "; quit\n");
+        input.get().writeBytes(target.driver().migration(uuid).resumeInput());
         client.join(FALLBACK_DELAY);
       }
     } catch (IOException e) {
@@ -72,7 +71,7 @@ final class ResumeConnection {
     if (resumed) {
       return true;
     }
-    return target.run("resume", uuid).written().isPresent() || resumed;
+    return target.run(target.driver().resume(uuid)).written().isPresent() || resumed;
   }
 
   void close() throws InterruptedException {

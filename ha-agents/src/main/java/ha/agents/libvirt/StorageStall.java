@@ -4,7 +4,8 @@ import ha.agents.AgentCall;
 import ha.agents.ToolRun;
 import ha.agents.command.ProcFs;
 import ha.agents.command.ProcessView;
-import ha.agents.drbd.DrbdStatistics;
+import ha.host.drbd.DrbdDriver;
+import ha.host.drbd.DrbdStatistics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +25,7 @@ record StorageStall(Path system) {
     if (Files.exists(system.resolve("sys/module/drbd"))) {
       Optional<String> state =
           new ToolRun(call)
-              .readWithin(Virsh.LOCAL_RESPONSE_TIMEOUT, DrbdStatistics.command("all"))
-              .written();
+              .query(Virsh.LOCAL_RESPONSE_TIMEOUT, DrbdDriver.statistics(DrbdDriver.ALL));
       if (state.isEmpty()) {
         return Optional.of("the state of DRBD cannot be read");
       }

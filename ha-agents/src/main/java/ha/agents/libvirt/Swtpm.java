@@ -63,7 +63,7 @@ record Swtpm(AgentCall call, String uuid) {
           "start-swtpm.sh",
           socket(),
           device.toString(),
-          Virsh.local(call).uri(),
+          Virsh.local(call).driver().uri(),
           system.toString());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,17 +1,20 @@
 package ha.agents.libvirt;
-import ha.pacemaker.cib.XmlElement;
-import ha.model.xml.InvalidXmlException;
 
+import ha.host.ToolQuery;
+import ha.host.libvirt.BatchOutput;
+import ha.host.libvirt.DomainCapabilities;
+import ha.host.libvirt.GuestPlatform;
+import ha.host.libvirt.HostCapabilities;
+import ha.host.libvirt.LibvirtDriver;
 import ha.model.system.PrivateFiles;
 import ha.model.vm.HostReport;
+import ha.model.xml.XmlTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Checks that the target of a migration can run a domain, before the domain is touched.
@@ -21,35 +24,34 @@ import java.util.stream.Stream;
  * @param scratch a file that this check may write
  */
 record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
-  private static final Pattern AVAILABLE_KIB =
-      Pattern.compile("(?m)^(?:free|buffers|cached) *: *(\\d{1,15}) KiB$");
-
-  private static final List<String> MEMORY = List.of("nodememstats");
-  private static final List<String> NETWORKS = List.of("net-list", "--name");
-  private static final List<String> INTERFACES = List.of("iface-list", "--all");
-  private static final List<String> HOST = List.of("capabilities");
-  private static final List<String> DOMAINS = List.of("list", "--all", "--uuid", "--name");
 
   /** Empty if nothing prevents the migration. */
   List<String> problems(ManagedDomain domain, boolean checkMemory) throws InterruptedException {
-    String ours =
+    Optional<DomainCapabilities> ours =
         hasHostCpu() || xml.root().first("os/loader").isPresent()
-            ? source.read(capabilities().toArray(String[]::new)).orElse("")
-            : "";
+            ? source.read(capabilities(source))
+            : Optional.empty();
     try {
       // A domain with the host's CPU needs every feature of the source, which libvirt does not
       // check.
-      PrivateFiles.replace(scratch, hasHostCpu() ? ours : xml.text());
+      PrivateFiles.replace(
+          scratch, hasHostCpu() ? ours.map(DomainCapabilities::text).orElse("") : xml.text());
     } catch (IOException e) {
       return List.of("the CPU cannot be checked: " + e);
     }
+    LibvirtDriver there = target.driver();
     // Each connection costs an SSH login.
     TargetAnswers answers =
         new TargetAnswers(
             target,
             target.readAll(
-                List.of(
-                    HOST, MEMORY, NETWORKS, INTERFACES, capabilities(), cpuComparison(), DOMAINS)));
+                there.capabilities(),
+                there.availableMemoryMib(),
+                there.activeNetworks(),
+                there.interfaces(),
+                capabilities(target),
+                cpuComparison(),
+                there.namesByUuid()));
     DomainStatus status = answers.status(domain);
     if (!(status instanceof DomainStatus.Inactive(Optional<String> clash))) {
       return List.of(status.describe());
@@ -59,9 +61,10 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
     if (checkMemory) {
       checkMemory(answers, problems);
     }
-    Optional<String> host = answers.read(HOST).flatMap(LibvirtQueries::hostUuid);
+    Optional<String> host = answers.read(there.capabilities()).flatMap(HostCapabilities::uuid);
     if (host.isPresent()
-        && host.equals(source.read(HOST.getFirst()).flatMap(LibvirtQueries::hostUuid))) {
+        && host.equals(
+            source.read(source.driver().capabilities()).flatMap(HostCapabilities::uuid))) {
       problems.add(HostReport.SAME_UUID + "; " + HostReport.UUID_FIX);
     }
     checkNetworks(answers, problems);
@@ -70,19 +73,20 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
   }
 
   /** A query without output is repeated on its own, to get its exit status and its error. */
-  private record TargetAnswers(Virsh target, Map<List<String>, String> outputs) {
-    Optional<String> read(List<String> query) throws InterruptedException {
-      String output = outputs.getOrDefault(query, "");
-      return output.isEmpty() ? target.read(query.toArray(String[]::new)) : Optional.of(output);
+  private record TargetAnswers(Virsh target, BatchOutput outputs) {
+    <T> Optional<T> read(ToolQuery<T> query) throws InterruptedException {
+      return outputs.hasOutput(query) ? outputs.of(query) : target.read(query);
     }
 
-    String error(List<String> query) throws InterruptedException {
-      return target.run(query.toArray(String[]::new)).result("virsh").reason();
+    String error(ToolQuery<?> query) throws InterruptedException {
+      return target.run(query.words()).result("virsh").reason();
     }
 
     DomainStatus status(ManagedDomain domain) throws InterruptedException {
-      String list = outputs.get(DOMAINS);
-      return list == null || list.contains(domain.name()) || list.contains(domain.uuid().orElse(""))
+      Map<String, String> names = outputs.of(target.driver().namesByUuid()).orElse(null);
+      return names == null
+              || names.containsValue(domain.name())
+              || domain.uuid().map(names::containsKey).orElse(true)
           ? target.status(domain)
           : new DomainStatus.Inactive(Optional.empty());
     }
@@ -92,14 +96,8 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
       throws InterruptedException {
     long needed = xml.memoryBytes() >> 20;
     answers
-        .read(MEMORY)
-        .flatMap(stats ->
-            AVAILABLE_KIB
-                .matcher(stats)
-                .results()
-                .map(r -> Long.valueOf(r.group(1)))
-                .reduce(Long::sum))
-        .map(kib -> kib >> 10)
+        .read(target.driver().availableMemoryMib())
+        .flatMap(mib -> mib)
         .filter(available -> available < needed)
         .ifPresent(available ->
             problems.add(
@@ -111,38 +109,42 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
 
   private void checkNetworks(TargetAnswers answers, List<String> problems)
       throws InterruptedException {
-    for (XmlElement from : xml.root().all("devices/interface/source")) {
+    for (XmlTree from : xml.root().all("devices/interface/source")) {
       Optional<String> network = from.attribute("network");
       Optional<String> bridge = from.attribute("bridge");
       if (network.isPresent()) {
-        if (lacks(answers.read(NETWORKS), network.get())) {
+        if (lacks(answers.read(target.driver().activeNetworks()), network.get())) {
           problems.add("the libvirt network " + network.get() + " is not active");
         }
-      } else if (bridge.isPresent() && lacks(answers.read(INTERFACES), bridge.get())) {
+      } else if (bridge.isPresent()
+          && lacks(answers.read(target.driver().interfaces()), bridge.get())) {
         problems.add("the bridge " + bridge.get() + " does not exist");
       }
     }
   }
 
   /** Not every libvirt has these drivers. The migration then fails early, which is harmless. */
-  private static boolean lacks(Optional<String> table, String name) {
-    return table.isPresent()
-        && table.get().lines().noneMatch(row -> (row.strip() + " ").startsWith(name + " "));
+  private static boolean lacks(Optional<List<String>> names, String name) {
+    return names.isPresent() && !names.get().contains(name);
   }
 
-  private void checkHypervisor(TargetAnswers answers, String ours, List<String> problems)
+  private void checkHypervisor(
+      TargetAnswers answers, Optional<DomainCapabilities> ours, List<String> problems)
       throws InterruptedException {
-    Optional<String> theirs = answers.read(capabilities());
+    Optional<DomainCapabilities> theirs = answers.read(capabilities(target));
     if (theirs.isEmpty()) {
       problems.add(
           "the domain's emulator or machine type is not available: "
-              + answers.error(capabilities()));
+              + answers.error(capabilities(target)));
       return;
     }
     // libvirt lists only packaged firmware, so a custom file is in neither list.
     xml.root()
         .text("os/loader")
-        .filter(file -> firmware(ours).contains(file) && !firmware(theirs.get()).contains(file))
+        .filter(file ->
+            ours.isPresent()
+                && ours.get().firmware().contains(file)
+                && !theirs.get().firmware().contains(file))
         .ifPresent(file -> problems.add("the firmware " + file + " is not installed"));
     if ((hasHostCpu() || xml.root().first("cpu/model").isPresent())
         && answers.read(cpuComparison()).isEmpty()) {
@@ -155,32 +157,11 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
         .anyMatch(List.of("host-passthrough", "maximum")::contains);
   }
 
-  private static List<String> firmware(String capabilities) {
-    try {
-      return XmlElement.parse(capabilities).all("os/loader/value").stream()
-          .map(XmlElement::text)
-          .toList();
-    } catch (InvalidXmlException e) {
-      return List.of();
-    }
+  private ToolQuery<DomainCapabilities> capabilities(Virsh host) {
+    return host.driver().domainCapabilities(GuestPlatform.of(xml.root()));
   }
 
-  private List<String> capabilities() {
-    return forThisHypervisor("domcapabilities");
-  }
-
-  private List<String> cpuComparison() {
-    return forThisHypervisor("hypervisor-cpu-compare", "--error", "--file=" + scratch);
-  }
-
-  private List<String> forThisHypervisor(String... command) {
-    XmlElement root = xml.root();
-    return Stream.of(
-            Stream.of(command),
-            root.attribute("type").map("--virttype="::concat).stream(),
-            root.attributes("os/type", "arch").stream().map("--arch="::concat),
-            root.attributes("os/type", "machine").stream().map("--machine="::concat))
-        .flatMap(words -> words)
-        .toList();
+  private ToolQuery<String> cpuComparison() {
+    return target.driver().compareCpu(GuestPlatform.of(xml.root()), scratch.toString());
   }
 }

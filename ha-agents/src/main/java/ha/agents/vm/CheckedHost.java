@@ -2,6 +2,8 @@ package ha.agents.vm;
 
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
+import ha.agents.command.MonoClock;
+import ha.host.view.HostView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +13,11 @@ import java.util.Optional;
 public interface CheckedHost {
   /** Runs a program, and kills it at the timeout or when the thread is interrupted. */
   CommandOutcome run(Command command, Duration timeout) throws InterruptedException;
+
+  /** Like {@link ha.agents.command.Commands#query}. */
+  default CommandOutcome query(Command command, Duration timeout) throws InterruptedException {
+    return run(command.forParsing(), timeout);
+  }
 
   /** Empty if the file does not exist. */
   Optional<String> read(String path) throws IOException, InterruptedException;
@@ -25,4 +32,9 @@ public interface CheckedHost {
    * The names in a directory; empty if it does not exist. A file that is no directory lists itself.
    */
   List<String> list(String directory) throws IOException, InterruptedException;
+
+  /** The latest readings of the monitors. Only a daemon has any. */
+  default HostView view() {
+    return new HostView(MonoClock.SYSTEM);
+  }
 }

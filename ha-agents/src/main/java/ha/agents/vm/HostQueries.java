@@ -4,11 +4,10 @@ import ha.agents.ToolRun;
 import ha.agents.Tools;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
+import ha.host.ToolQuery;
+import ha.host.ToolText;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Runs the read-only commands of a host check. */
 public record HostQueries(CheckedHost host, Duration timeout) {
@@ -21,20 +20,10 @@ public record HostQueries(CheckedHost host, Duration timeout) {
     }
   }
 
-  /** The complete standard output. */
-  public String read(List<String> words) throws IOException, InterruptedException {
-    Command command = Command.of(words, Tools.environment());
-    try {
-      return output(command.forParsing());
-    } catch (QueryFailed e) {
-      // This time with the error output, which has the cause.
-      return output(command);
-    }
-  }
-
-  private String output(Command command) throws IOException, InterruptedException {
-    return switch (host.run(command, timeout)) {
-      case CommandOutcome.Exited exited when exited.code() == 0 -> exited.output();
+  public <T> T read(ToolQuery<T> query) throws IOException, InterruptedException {
+    Command command = Command.of(query.words(), Tools.environment());
+    return switch (host.query(command, timeout)) {
+      case CommandOutcome.Exited exited when exited.code() == 0 -> query.read(exited.output());
       case CommandOutcome.Exited exited ->
           throw new QueryFailed(
               new ToolRun.Answer.Exited(exited.code(), exited.output()).words(command.toString()));
@@ -53,7 +42,6 @@ public record HostQueries(CheckedHost host, Duration timeout) {
 
   /** The number in the line {@code KEY: NUMBER}; 0 if there is none. */
   public static long number(String text, String key) {
-    Matcher line = Pattern.compile("(?m)^" + key + " *: *(\\d{1,15})").matcher(text);
-    return line.find() ? Long.parseLong(line.group(1)) : 0;
+    return ToolText.number(text, key).orElse(0L);
   }
 }

@@ -4,6 +4,7 @@ import ha.agents.AgentCall;
 import ha.agents.ClusterView;
 import ha.agents.vm.TypedGuest;
 import ha.agents.vm.VmParameters;
+import ha.host.xen.Domain;
 import ha.model.ResourceId;
 import ha.model.system.OptionalFiles;
 import ha.model.vm.VmRecord;

@@ -1,12 +1,15 @@
 package ha.agents.xen;
 
+import static ha.host.xen.XenDriver.XL;
+
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.Seen;
-import ha.agents.xen.Domain.State;
 import ha.agents.xen.DomainProcesses.Helper;
+import ha.host.xen.Domain;
+import ha.host.xen.Domain.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -53,7 +56,7 @@ record DomainDestroyer(
       problem = "the domain was destroyed but has not disappeared";
       for (Domain domain : left) {
         if (domain.state() != State.DYING) {
-          AgentResult said = xen.change("destroy", Integer.toString(domain.id()));
+          AgentResult said = xen.change(XL.destroy(Integer.toString(domain.id())));
           problem = said instanceof Ok ? problem : said.reason();
         }
       }

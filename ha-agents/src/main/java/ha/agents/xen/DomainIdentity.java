@@ -1,5 +1,6 @@
 package ha.agents.xen;
 
+import ha.host.xen.Domain;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package ha.agents.xen;
 
+import ha.host.xen.Domain;
 import ha.model.system.OptionalFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;

@@ -1,11 +1,14 @@
 package ha.agents.xen;
 
+import static ha.host.xen.XenDriver.XL;
+
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.ClusterView;
 import ha.agents.Seen;
 import ha.agents.vm.GuestShutdown;
 import ha.agents.vm.ResumePermit;
+import ha.host.xen.Domain;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import java.time.Duration;
@@ -50,12 +53,12 @@ record DomainShutdown(
         if (!permit.allows(call)) {
           return GuestShutdown.unclean("the domain was paused, and it cannot be resumed safely");
         }
-        xen.change("unpause", id);
+        xen.change(XL.resume(id));
       }
       // A domain that restarts instead of powering off comes back with another ID.
       if (domain.mayRun()
           && domain.id() != asked
-          && xen.change("shutdown", "-F", id) instanceof AgentResult.Ok) {
+          && xen.change(XL.shutdown(id)) instanceof AgentResult.Ok) {
         asked = domain.id();
       }
       call.pause(pause);

@@ -1,5 +1,7 @@
 package ha.agents.xen;
 
+import static ha.host.xen.XenDriver.XL;
+
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Failed;
@@ -7,15 +9,16 @@ import ha.agents.AgentResult.Unknown;
 import ha.agents.Seen;
 import ha.agents.ToolRun;
 import ha.agents.ToolRun.Answer;
+import ha.host.ToolText;
+import ha.host.xen.Domain;
+import ha.host.xen.DomainList;
+import ha.host.xen.XenInfo;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** Runs {@code xl} for one operation, locally or on another host over SSH. */
 final class Hypervisor {
@@ -28,9 +31,6 @@ final class Hypervisor {
 
   /** The exit code for an error of ssh itself (ssh(1)). */
   private static final int SSH_FAILED = 255;
-
-  /** Xen's libraries log "LIBRARY: error: FILE:LINE:FUNCTION: MESSAGE". */
-  private static final Pattern ERROR_PREFIX = Pattern.compile("^\\w+: error: (\\S+:\\d+:\\w+: )?");
 
   private final AgentCall call;
   private final ToolRun tools;
@@ -77,11 +77,11 @@ final class Hypervisor {
     return String.join(", ", steps);
   }
 
-  private Answer ask(String... words) throws InterruptedException {
+  private Answer ask(List<String> words) throws InterruptedException {
     MonoTime began = call.clock().now();
     // No operation can continue without the local answer, so it may take all the remaining time.
     Answer answer =
-        prefix.isEmpty() ? tools.read(words) : tools.readWithin(LOOK.plus(connect), command(words));
+        tools.readWithin(prefix.isEmpty() ? call.remaining() : LOOK.plus(connect), command(words));
     long millis = call.clock().now().since(began).toMillis();
     steps.add(
         "%s %s %d.%d s"
@@ -94,18 +94,18 @@ final class Hypervisor {
     return exited.words(tool)
         + (byShell
             ? "; this is an ssh error. Test the connection as root with: "
-                + String.join(" ", command("true"))
+                + String.join(" ", command(List.of("true")))
             : "");
   }
 
   /** Lists the host's domains. */
   Seen<List<Domain>> look() throws InterruptedException {
-    return switch (ask("xl", "list", "-v")) {
+    return switch (ask(XL.domains().words())) {
       case Answer.Lost lost when lost.result() instanceof Failed failed -> unknown(failed.reason());
       case Answer.Lost lost -> new Seen.Unclear<>(lost.result());
       case Answer.Exited exited when !exited.ok() -> unknown(words(exited, "xl list " + where));
       case Answer.Exited(int _, String output) -> {
-        Optional<List<Domain>> domains = DomainList.read(output);
+        Optional<List<Domain>> domains = XL.domains().tryRead(output);
         yield domains.isPresent()
             ? new Seen.Known<>(domains.get())
             : unknown(
@@ -120,66 +120,39 @@ final class Hypervisor {
 
   /** The configuration of a running domain, as JSON. */
   Optional<String> dump(int id) throws InterruptedException {
-    return tools
-        .readWithin(call.remaining().dividedBy(2), command("xl", "list", "--long", "" + id))
-        .written();
+    return tools.query(call.remaining().dividedBy(2), XL.json("" + id));
   }
 
-  /** The fields of {@code xl info}; empty if the command fails. */
-  Map<String, String> info() throws InterruptedException {
-    Map<String, String> info = new TreeMap<>();
-    for (String line : ask("xl", "info").written().orElse("").lines().toList()) {
-      int colon = line.indexOf(':');
-      if (colon > 0) {
-        info.put(line.substring(0, colon).strip(), line.substring(colon + 1).strip());
-      }
-    }
-    return info;
+  /** Has no values if the command fails. */
+  XenInfo info() throws InterruptedException {
+    return ask(XL.info().words()).written().flatMap(XL.info()::tryRead).orElse(XenInfo.UNKNOWN);
   }
 
   /** Whether a file or device exists; empty if the check fails. */
   Optional<Boolean> has(String path) throws InterruptedException {
     // sshd passes the command to a shell, so the path must be quoted.
     String word = prefix.isEmpty() ? path : "'" + path.replace("'", "'\\''") + "'";
-    Answer answer = ask("test", "-e", word);
+    Answer answer = ask(List.of("test", "-e", word));
     return answer instanceof Answer.Exited exited && exited.code() <= 1
         ? Optional.of(exited.ok())
         : Optional.empty();
   }
 
   /** Runs an {@code xl} command that makes a change. */
-  AgentResult change(String... arguments) throws InterruptedException {
-    List<String> words = command("xl");
-    words.addAll(List.of(arguments));
-    Answer answer = tools.change(words.toArray(String[]::new));
-    return fromFirstError(answer).result("xl " + arguments[0] + " " + where);
-  }
-
-  /** The first errors name the cause. The last ones come from xl's cleanup. */
-  private static Answer fromFirstError(Answer answer) {
-    if (!(answer instanceof Answer.Exited(int code, String output))) {
-      return answer;
+  AgentResult change(List<String> words) throws InterruptedException {
+    Answer answer = tools.change(command(words));
+    if (answer instanceof Answer.Exited(int code, String output)) {
+      answer = new Answer.Exited(code, XL.firstErrors(output));
     }
-    List<String> errors =
-        output
-            .lines()
-            .dropWhile(line -> !ERROR_PREFIX.matcher(line).find())
-            .limit(3)
-            .map(line -> ERROR_PREFIX.matcher(line).replaceFirst(""))
-            .toList();
-    return errors.isEmpty() ? answer : new Answer.Exited(code, String.join("\n", errors));
+    return answer.result("xl " + words.get(1) + " " + where);
   }
 
   /** Migrates a domain to another host. The result reflects only the exit code of {@code xl}. */
   AgentResult migrate(int id, String host, MonoTime deadline) throws InterruptedException {
-    List<String> words =
-        List.of("xl", "migrate", "-s", String.join(" ", ssh(connect)), Integer.toString(id), host);
-    return tools.changeBy(deadline, words).result("xl migrate");
+    return tools.changeBy(deadline, XL.migrate(id, ssh(connect), host)).result("xl migrate");
   }
 
-  private List<String> command(String... words) {
-    List<String> all = new ArrayList<>(prefix);
-    all.addAll(List.of(words));
-    return all;
+  private List<String> command(List<String> words) {
+    return ToolText.concat(prefix, words);
   }
 }

@@ -2,6 +2,7 @@ package ha.agents.xen;
 
 import ha.agents.AgentCall;
 import ha.agents.ResourceNotes;
+import ha.host.xen.Domain;
 import ha.model.ResourceId;
 import java.io.IOException;
 import java.nio.file.Path;

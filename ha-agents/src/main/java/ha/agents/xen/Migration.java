@@ -1,5 +1,7 @@
 package ha.agents.xen;
 
+import static ha.host.xen.XenDriver.XL;
+
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Ok;
@@ -7,7 +9,8 @@ import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.Seen;
 import ha.agents.vm.VmParameters;
-import ha.agents.xen.Domain.State;
+import ha.host.xen.Domain;
+import ha.host.xen.Domain.State;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.List;
@@ -59,11 +62,11 @@ final class Migration {
   private AgentResult transferPaused(Domain domain) throws InterruptedException {
     AgentResult result =
         AgentResult.inOrder(
-            () -> here.change("unpause", Integer.toString(domain.id())), () -> transfer(domain));
+            () -> here.change(XL.resume(Integer.toString(domain.id()))), () -> transfer(domain));
     Hypervisor owner = result instanceof Ok ? there : here;
     Optional<Domain> running = owner.look().known().flatMap(identity::in).filter(Domain::mayRun);
     if (running.isPresent()) {
-      owner.change("pause", Integer.toString(running.get().id()));
+      owner.change(XL.pause(Integer.toString(running.get().id())));
     }
     return result;
   }
@@ -135,7 +138,7 @@ final class Migration {
   private AgentResult arrived(Domain arrived, Optional<Domain> stayed, List<Domain> sent)
       throws InterruptedException {
     if (stayed.filter(Domain::mayRun).isPresent() && arrived.mayRun()) {
-      here.change("pause", Integer.toString(stayed.get().id()));
+      here.change(XL.pause(Integer.toString(stayed.get().id())));
       return new Unknown(
           "the domain was running on this node and on "
               + host
@@ -156,10 +159,10 @@ final class Migration {
                   + arrived.sentence());
     }
     for (Domain half : sent) {
-      here.change("destroy", Integer.toString(half.id()));
+      here.change(XL.destroy(Integer.toString(half.id())));
     }
     if (stayed.isPresent()) {
-      here.change("destroy", Integer.toString(stayed.get().id()));
+      here.change(XL.destroy(Integer.toString(stayed.get().id())));
     }
     return AgentResult.OK;
   }
@@ -195,10 +198,9 @@ final class Migration {
 
   private AgentResult resumed(Domain kept, String words) throws InterruptedException {
     String id = Integer.toString(kept.id());
-    AgentResult said = kept.isHalf() ? here.change("rename", id, identity.name()) : AgentResult.OK;
+    AgentResult said = kept.isHalf() ? here.change(XL.rename(id, identity.name())) : AgentResult.OK;
     if (said instanceof Ok) {
-      // "xl resume" exists since Xen 4.20. "unpause" has no effect on a suspended domain.
-      said = here.change(kept.resumable() ? "resume" : "unpause", id);
+      said = here.change(kept.resumable() ? XL.resumeSuspended(id) : XL.resume(id));
     }
     // xl reports success regardless of the outcome, so check the state.
     while (said instanceof Ok) {

@@ -1,9 +1,10 @@
 package ha.agents.xen;
 
 import ha.agents.Seen;
+import ha.host.xen.Domain;
+import ha.host.xen.XenInfo;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,7 +21,7 @@ record MigrationPrecheck(Hypervisor source, Hypervisor target, String host) {
       return List.of(host + " cannot be queried: " + look.problem().reason());
     }
     List<String> problems = new ArrayList<>(clashes(domain, identity, there));
-    Map<String, String> info = target.info();
+    XenInfo info = target.info();
     if (checkMemory) {
       memory(domain, info).ifPresent(problems::add);
     }
@@ -45,8 +46,8 @@ record MigrationPrecheck(Hypervisor source, Hypervisor target, String host) {
     return found;
   }
 
-  private Optional<String> memory(Domain domain, Map<String, String> info) {
-    return number(info, "free_memory")
+  private Optional<String> memory(Domain domain, XenInfo info) {
+    return info.freeMib()
         .filter(free -> free < domain.memoryMib())
         .map(free ->
             host
@@ -58,23 +59,11 @@ record MigrationPrecheck(Hypervisor source, Hypervisor target, String host) {
   }
 
   /** Xen accepts migrations from older hypervisors, but not from newer ones. */
-  private Optional<String> version(Map<String, String> ours, Map<String, String> theirs) {
-    Optional<Long> here = version(ours);
-    Optional<Long> there = version(theirs);
+  private Optional<String> version(XenInfo ours, XenInfo theirs) {
+    Optional<Long> here = ours.version();
+    Optional<Long> there = theirs.version();
     return here.isPresent() && there.isPresent() && there.get() < here.get()
         ? Optional.of("the hypervisor on " + host + " is older than the one on this node")
         : Optional.empty();
-  }
-
-  private static Optional<Long> version(Map<String, String> info) {
-    Optional<Long> major = number(info, "xen_major");
-    Optional<Long> minor = number(info, "xen_minor");
-    return major.flatMap(a -> minor.map(b -> a * 1000 + b));
-  }
-
-  private static Optional<Long> number(Map<String, String> info, String key) {
-    return Optional.ofNullable(info.get(key))
-        .filter(v -> v.matches("[0-9]{1,9}"))
-        .map(Long::parseLong);
   }
 }

@@ -2,9 +2,9 @@ package ha.agents.xen;
 
 import ha.agents.Tools;
 import ha.agents.command.Command;
+import ha.host.xen.XenDriver;
 import ha.model.MonoTime;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,9 +18,7 @@ final class PauseTimer {
   private Optional<Duration> pause = Optional.empty();
 
   static Command watch(int domain) {
-    return Command.of(
-        List.of("xenstore-watch", "/local/domain/" + domain + "/control/shutdown"),
-        Tools.environment());
+    return Command.of(XenDriver.XL.controlEvents(domain), Tools.environment());
   }
 
   synchronized void onEvent(MonoTime at) {

@@ -12,9 +12,12 @@ import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentSettings;
 import ha.agents.AgentTable;
 import ha.agents.ClusterView;
+import ha.agents.MonitorRounds;
+import ha.agents.Observer;
 import ha.agents.ResourceAgent;
 import ha.agents.ResourceNotes;
 import ha.agents.Seen;
+import ha.agents.Watch;
 import ha.agents.WrongParameter;
 import ha.agents.command.Following;
 import ha.agents.vm.BootWait;
@@ -22,8 +25,11 @@ import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.ResumePermit;
 import ha.agents.vm.TypedGuest;
 import ha.agents.vm.VmParameters;
-import ha.agents.xen.Domain.State;
 import ha.agents.xen.XlFiles.ConfigFile;
+import ha.host.xen.Domain;
+import ha.host.xen.Domain.State;
+import ha.host.xen.XenDriver;
+import ha.host.xen.XlLog;
 import ha.model.NodeName;
 import ha.model.event.GuestEvents.GuestPoweredOff;
 import java.io.IOException;
@@ -47,6 +53,9 @@ public final class XenAgent implements ResourceAgent {
   private static final Duration PASSING = Duration.ofSeconds(8);
 
   private final Path system;
+  private final XenView view;
+  private final CreationSlots creations =
+      new CreationSlots(Runtime.getRuntime().availableProcessors());
   private final XlFiles files;
   private final DomainChanges changes;
   private final ResumePermit permit;
@@ -63,6 +72,7 @@ public final class XenAgent implements ResourceAgent {
   public XenAgent(AgentSettings settings, Path system) {
     this.system = system;
     this.cluster = settings.cluster();
+    this.view = new XenView(cluster.host().xen(), system);
     this.changes = new DomainChanges(system, cluster);
     this.permit = new ResumePermit(settings);
     this.remembered = new ResourceNotes(settings.runDirectory().resolve("xen"));
@@ -80,7 +90,15 @@ public final class XenAgent implements ResourceAgent {
   public AgentResult perform(AgentCall call) throws InterruptedException {
     TypedGuest typed = new TypedGuest(call, cluster);
     Optional<AgentResult> early = typed.earlyResult();
-    return early.isPresent() ? early.get() : ResourceAgent.super.perform(typed.resolved());
+    return early.isPresent()
+        ? early.get()
+        : MonitorRounds.perform(
+            view.tool(), call, () -> ResourceAgent.super.perform(typed.resolved()));
+  }
+
+  @Override
+  public Watch watch(AgentCall call, Observer observer) {
+    return view.watch(call, observer);
   }
 
   // ---- monitor -------------------------------------------------------------------------------
@@ -99,10 +117,9 @@ public final class XenAgent implements ResourceAgent {
     if (identity.isEmpty()) {
       return AgentResult.invalid(VmParameters.problem(call, METADATA).orElse("parameter 'name'"));
     }
-    Hypervisor xen = Hypervisor.here(call);
     var end = call.clock().now().plus(PASSING);
     while (true) {
-      Seen<List<Domain>> look = look(call, xen, identity.get());
+      Seen<List<Domain>> look = look(call, identity.get());
       if (!(look instanceof Seen.Known(List<Domain> domains))) {
         return look.problem();
       }
@@ -155,15 +172,22 @@ public final class XenAgent implements ResourceAgent {
   }
 
   /** Lists the domains. If our guest is rebooting, first waits until its domain reappears. */
-  private Seen<List<Domain>> look(AgentCall call, Hypervisor xen, DomainIdentity identity)
+  private Seen<List<Domain>> look(AgentCall call, DomainIdentity identity)
       throws InterruptedException {
-    DomainProcesses helpers = new DomainProcesses(system, identity.name());
     while (true) {
-      Seen<List<Domain>> look = xen.look();
+      Seen<List<Domain>> look = view.list(call, identity);
       if (!(look instanceof Seen.Known(List<Domain> domains)) || identity.in(domains).isPresent()) {
         return look;
       }
-      List<DomainProcesses.Helper> left = helpers.left(domains);
+      // A monitor for the stopped role would otherwise scan all processes in each run.
+      if (MonitorRounds.includes(call)
+          && identity.met().isEmpty()
+          && !permit.isGranted(call)
+          && remembered.of(call.resource()).isEmpty()) {
+        return look;
+      }
+      List<DomainProcesses.Helper> left =
+          new DomainProcesses(system, identity.name()).left(domains);
       if (left.isEmpty()) {
         return look;
       }
@@ -284,10 +308,11 @@ public final class XenAgent implements ResourceAgent {
   private AgentResult create(
       AgentCall call, Hypervisor xen, DomainIdentity identity, ConfigFile read)
       throws InterruptedException {
-    AgentResult said = xen.change("create", read.file().toString());
+    AgentResult said = creations.run(call, () -> xen.change(XenDriver.XL.create(read.file())));
     if (!(said instanceof Ok)) {
       String free =
-          Optional.ofNullable(xen.info().get("free_memory"))
+          xen.info()
+              .freeMib()
               .map(left ->
                   "; "
                       + left
@@ -375,8 +400,7 @@ public final class XenAgent implements ResourceAgent {
     if (identity.isEmpty() || host.isEmpty()) {
       return AgentResult.invalid("the domain name or the target address is missing");
     }
-    Hypervisor xen = Hypervisor.here(call);
-    Seen<List<Domain>> look = look(call, xen, identity.get());
+    Seen<List<Domain>> look = look(call, identity.get());
     if (!(look instanceof Seen.Known(List<Domain> domains))) {
       return look.problem();
     }

@@ -445,16 +445,18 @@ class DrbdAgentTest extends AgentContract {
         1* exists device name:r0 volume:0 minor:0 disk:UpToDate
         1 exists -
         """;
-    assertThat(Events2.read("r0", events))
+    assertThat(Drbd.Found.in("r0", events, _ -> true))
         .isInstanceOfSatisfying(
             Drbd.Found.There.class, c -> assertThat(c.state().isPrimary()).isTrue());
   }
 
   @Test
   void truncatedStatusOutputIsUnknown() throws Exception {
-    assertThat(Events2.read("r0", "exists resource name:r0 role:Primary\n"))
+    assertThat(Drbd.Found.in("r0", "exists resource name:r0 role:Primary\n", _ -> true))
         .isInstanceOf(Drbd.Found.Unclear.class);
-    assertThat(Events2.read("r0", "exists device name:r0 volume:0 minor:x disk:UpToDate\nexists -"))
+    assertThat(
+            Drbd.Found.in(
+                "r0", "exists device name:r0 volume:0 minor:x disk:UpToDate\nexists -", _ -> true))
         .isInstanceOf(Drbd.Found.Unclear.class);
     drbd.configured = true;
     drbd.role = "Primary";

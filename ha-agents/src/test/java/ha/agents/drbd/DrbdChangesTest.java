@@ -14,6 +14,7 @@ import ha.agents.executor.ExecutorSettings;
 import ha.agents.executor.OperationResult;
 import ha.agents.executor.OperationResult.Finished;
 import ha.agents.executor.PlainOrders;
+import ha.host.drbd.EventFilter;
 import ha.model.NodeName;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.Standing;

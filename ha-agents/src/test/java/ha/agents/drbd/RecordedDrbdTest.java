@@ -2,6 +2,8 @@ package ha.agents.drbd;
 
 import ha.agents.AgentResult;
 import ha.agents.recorded.Recording;
+import ha.host.drbd.DrbdConf;
+import ha.host.drbd.DrbdState;
 import ha.model.NodeName;
 import java.io.IOException;
 import java.util.Set;
@@ -25,7 +27,7 @@ class RecordedDrbdTest {
   }
 
   private static String sentence(String output) {
-    return switch (Events2.read("r0", output)) {
+    return switch (Drbd.Found.in("r0", output, _ -> true)) {
       case Drbd.Found.Absent() -> "not known to the kernel";
       case Drbd.Found.Unclear(AgentResult why) -> "unclear: " + why.reason();
       case Drbd.Found.There(DrbdState state) ->

@@ -6,6 +6,7 @@ import ha.agents.AgentResult;
 import ha.agents.AgentSettings;
 import ha.agents.Calls;
 import ha.agents.Operation;
+import ha.host.drbd.DrbdGeneration;
 import ha.model.NodeName;
 import ha.model.snapshot.Standing;
 import java.nio.file.Files;

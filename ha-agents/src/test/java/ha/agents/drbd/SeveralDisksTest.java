@@ -2,6 +2,9 @@ package ha.agents.drbd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.host.drbd.DrbdConf;
+import ha.host.drbd.DrbdState;
+import ha.host.drbd.DrbdStatistics;
 import ha.model.NodeName;
 import ha.model.snapshot.Standing;
 import java.util.Map;
@@ -37,7 +40,7 @@ class SeveralDisksTest {
   }
 
   private static DrbdState state(String events) {
-    return ((Drbd.Found.There) Events2.read("r0", events)).state();
+    return ((Drbd.Found.There) Drbd.Found.in("r0", events, _ -> true)).state();
   }
 
   @ParameterizedTest

@@ -2,6 +2,8 @@ package ha.agents.drbd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.host.drbd.DrbdConf;
+import ha.host.drbd.DrbdState;
 import ha.model.NodeName;
 import ha.model.snapshot.Standing;
 import java.io.IOException;
@@ -55,7 +57,7 @@ class ThirdPeerTest {
         "exists resource name:r0 role:Secondary suspended:no\n"
             + String.join("", peers)
             + "exists device name:r0 volume:0 minor:0 disk:UpToDate client:no\nexists -\n";
-    return ((Drbd.Found.There) Events2.read("r0", text)).state();
+    return ((Drbd.Found.There) Drbd.Found.in("r0", text, _ -> true)).state();
   }
 
   @Test

@@ -3,6 +3,7 @@ package ha.agents.libvirt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.Calls;
 import ha.agents.Observer;
@@ -12,18 +13,27 @@ import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
 import ha.agents.command.Following;
+import ha.agents.command.MonoClock;
 import ha.agents.command.ProcessView;
+import ha.host.libvirt.DomainStats;
+import ha.host.libvirt.LibvirtDriver;
+import ha.host.view.HostView;
+import ha.host.view.ToolView;
 import ha.model.MonoTime;
+import ha.model.ResourceId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class DomainWatchesTest {
-  private final DomainWatches watches = new DomainWatches();
+  private final ToolView<Map<String, DomainStats>> tool =
+      new HostView(MonoClock.SYSTEM).libvirt(LibvirtDriver.SYSTEM);
+  private final DomainWatches watches = new DomainWatches(tool);
   private final List<Consumer<String>> eventStreams = new ArrayList<>();
   private final List<String> changedDomains = new CopyOnWriteArrayList<>();
 
@@ -68,6 +78,28 @@ final class DomainWatchesTest {
     }
   }
 
+  @Test
+  void aHungQemuDoesNotHideTheOtherDomains() throws InterruptedException {
+    Calls calls =
+        new Calls("libvirt", "web")
+            .every(Duration.ofSeconds(10))
+            .running((command, _) ->
+                command.arguments().contains("--block")
+                    ? new CommandOutcome.Expired("", List.of(), List.of())
+                    : new CommandOutcome.Exited(
+                        0, "Domain: 'web'\n  state.state=1\n", Duration.ZERO));
+    List<Boolean> answers = new ArrayList<>();
+    try (Watch _ = watch("web")) {
+      for (int round = 0; round < 3; round++) {
+        answers.add(watches.isStillRunning(Virsh.local(calls.of(Operation.MONITOR)), "web"));
+        tool.outdate(new ResourceId("web"), false);
+      }
+    }
+    assertThat(answers)
+        .as("a new watch, a timeout, and a query without counters")
+        .containsExactly(false, false, true);
+  }
+
   private static ProcessView view(long pid) {
     return new ProcessView(pid, "qemu", 'S', 1, pid, pid, 0);
   }
@@ -98,7 +130,7 @@ final class DomainWatchesTest {
             changedDomains.add(name);
           }
         };
-    Virsh virsh = Virsh.local(new Calls("libvirt", name).running(commands).of(Operation.MONITOR));
-    return watches.add(virsh, name, List.of(qemu), () -> false, observer);
+    AgentCall call = new Calls("libvirt", name).running(commands).of(Operation.MONITOR);
+    return watches.add(call, name, List.of(qemu), () -> false, observer);
   }
 }

@@ -3,7 +3,8 @@ package ha.agents.libvirt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ha.agents.libvirt.DomainStatus.Phase;
+import ha.host.libvirt.DomainState;
+import ha.host.libvirt.DomainState.Phase;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
@@ -99,6 +100,6 @@ final class DomainXmlTest {
     "crashed (panicked), CRASHED"
   })
   void classifiesTheStatesOfVirsh(String state, Phase phase) {
-    assertThat(new DomainStatus.Active(UUID, state).phase()).isEqualTo(phase);
+    assertThat(new DomainState(state).phase()).isEqualTo(phase);
   }
 }

@@ -39,7 +39,14 @@ class MigrationJobTest {
   void aBusyGuestGetsTheDefaultDowntimeLimitBack() throws Exception {
     MigrationJob job = job(300);
     assertThat(job.setLimits(Optional.empty()))
-        .containsExactly(List.of("migrate-setmaxdowntime", "1234", "100"));
+        .containsExactly(
+            List.of(
+                "virsh",
+                "--quiet",
+                "--connect=qemu:///system",
+                "migrate-setmaxdowntime",
+                "1234",
+                "100"));
     job.state();
     assertThat(changes).isEmpty();
     pass = 4;

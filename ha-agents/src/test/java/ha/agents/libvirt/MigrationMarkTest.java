@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.command.CommandOutcome;
-import ha.agents.libvirt.Virsh.MigrationMark;
+import ha.host.libvirt.LibvirtMigration.MigrationMark;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -14,10 +14,12 @@ import ha.agents.Watch;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.MonoClock;
+import ha.host.libvirt.LibvirtDriver;
 import ha.model.ResourceId;
 import ha.model.definition.MigrationSettings;
 import ha.model.ledger.DiskOverlay;
 import ha.model.vm.MigrationProgress;
+import ha.policy.facts.Node;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -485,8 +487,10 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
   private List<String> targetProblems(String text) throws Exception {
     DomainXml xml = DomainXml.parse(text);
     return new TargetCheck(
-            new Virsh(calls.of(Operation.MIGRATE_TO, LONG), alice.host.uri(), LONG),
-            new Virsh(calls.of(Operation.MIGRATE_TO, LONG), bob.host.uri(), LONG),
+            new Virsh(
+                calls.of(Operation.MIGRATE_TO, LONG), new LibvirtDriver(alice.host.uri()), LONG),
+            new Virsh(
+                calls.of(Operation.MIGRATE_TO, LONG), new LibvirtDriver(bob.host.uri()), LONG),
             xml,
             directory.resolve("cpu.xml"))
         .problems(xml.domain("web"), true);

@@ -6,6 +6,7 @@ import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
+import ha.host.libvirt.LibvirtDriver;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class ResumeConnectionTest {
-  private static final String FALLBACK = "virsh --quiet --connect=test:///default resume 1234";
+  private static final String FALLBACK = "virsh --connect=test:///default resume 1234";
 
   @TempDir Path directory;
   private final List<String> newConnections = new ArrayList<>();
@@ -39,7 +40,10 @@ class ResumeConnectionTest {
             };
     Calls calls = new Calls("libvirt", "web").running(commands);
     Virsh target =
-        new Virsh(calls.of(Operation.MIGRATE_TO), "test:///default", Duration.ofSeconds(5));
+        new Virsh(
+            calls.of(Operation.MIGRATE_TO),
+            new LibvirtDriver("test:///default"),
+            Duration.ofSeconds(5));
     ResumeConnection connection = new ResumeConnection(target, directory.resolve("pipe"));
     connection.open();
     try {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.command.CommandOutcome;
+import ha.host.xen.XenDriver;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +15,9 @@ class HypervisorTest {
     Calls calls =
         new Calls("xen", "web")
             .running((_, _) -> new CommandOutcome.Exited(3, output, Duration.ZERO));
-    return Hypervisor.here(calls.of(Operation.START)).change("create", "web.cfg").reason();
+    return Hypervisor.here(calls.of(Operation.START))
+        .change(XenDriver.XL.create(Path.of("web.cfg")))
+        .reason();
   }
 
   @Test

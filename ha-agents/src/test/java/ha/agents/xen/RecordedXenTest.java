@@ -1,6 +1,7 @@
 package ha.agents.xen;
 
 import ha.agents.recorded.Recording;
+import ha.host.xen.DomainList;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

@@ -17,6 +17,7 @@ import ha.agents.Operation;
 import ha.agents.builtin.BuiltInProvider;
 import ha.agents.xen.XenDouble.Fate;
 import ha.agents.xen.XenDouble.Guest;
+import ha.host.xen.DomainList;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

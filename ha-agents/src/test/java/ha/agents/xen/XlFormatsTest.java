@@ -2,6 +2,8 @@ package ha.agents.xen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.host.xen.Domain;
+import ha.host.xen.DomainList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,5 +1,6 @@
 package ha.checks.fuzz;
 
+import ha.model.xml.InvalidXmlException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,27 +77,31 @@ final class AgentOutputTarget implements FuzzTarget {
 
   AgentOutputTarget() throws ReflectiveOperationException {
     HiddenMethod events =
-        HiddenMethod.of("ha.agents.drbd.Events2", "read", String.class, String.class);
-    parsers.add(new Parser(events, EVENTS, Optional.empty()));
-    add("ha.agents.drbd.DrbdConf", "read", DRBD_DUMP, Optional.empty());
+        HiddenMethod.of("ha.host.drbd.Events2", "read", String.class, String.class);
+    parsers.add(new Parser(events, EVENTS, Optional.of(IllegalArgumentException.class)));
+    add("ha.host.drbd.DrbdConf", "read", DRBD_DUMP, Optional.empty());
     add("ha.agents.hardware.SmartReport", "parse", SMART, Optional.empty());
-    add("ha.agents.xen.DomainList", "read", DOMAINS, Optional.empty());
+    add("ha.host.xen.DomainList", "read", DOMAINS, Optional.empty());
     add("ha.agents.xen.DomainConfig", "read", DOMAIN_CONFIG, Optional.empty());
     add(
         "ha.agents.libvirt.DomainXml",
         "parse",
         "<domain type='kvm'><name>web</name><memory unit='GiB'>4</memory></domain>",
-        Optional.of(XMLStreamException.class));
+        Optional.of(InvalidXmlException.class));
     add("ha.agents.libvirt.ManagedDomain", "ofLine", "web - 4096 2", Optional.empty());
     String guest = "ha.storage.host.GuestInspector";
     add(
-        guest,
-        "agentAddresses",
+        "ha.host.libvirt.GuestAddress",
+        "parse",
         "{\"return\":[{\"ip-addresses\":[{\"ip-address\":\"::1\"}]}]}",
-        Optional.empty());
+        Optional.of(IllegalArgumentException.class));
     add(guest, "neighbors", "10.0.0.9 0x1 0x2 52:54:00:ab:00:02 * br0\n", Optional.empty());
-    add(guest, "libvirtCounters", "  cpu.time=25\n  block.0.rd.bytes=1\n", Optional.empty());
-    add(guest, "xlCounters", "web 3 512 1 -b---- 1.0\n", Optional.empty());
+    add(
+        "ha.host.libvirt.DomainStats",
+        "parse",
+        "Domain: 'web'\n  cpu.time=25\n  block.0.rd.bytes=1\n",
+        Optional.empty());
+
     add("ha.agents.ups.UpsReading", "parse", UPS_VARIABLES, Optional.empty());
     add("ha.agents.filesystem.DiskHead", "parse", " 4f 43 46\n 53 00\n", Optional.empty());
     add(

@@ -42,6 +42,20 @@ class ModuleTableTest {
   }
 
   @Test
+  void onlyDriversBuildTheCommandsOfTheirTools() {
+// Advice for the user and the name of a package are not commands that the product runs.
+Pattern command = Pattern.compile("(?<!Fix\\.run\\(|require\\()\"(virsh|xl|xenstore-\\w+|drbd(adm|setup|meta)|lvm(config)?|lvs|pvs|vgs)\",");
+    assertThat(
+            Project.at(ROOT)
+                .ending(".java")
+                .filter(file ->
+                    file.path().contains("/src/main/") && command.matcher(file.text()).find())
+                .map(ProjectFile::path))
+        .isNotEmpty()
+        .allMatch(path -> path.startsWith("ha-host/"));
+  }
+
+  @Test
   void productClassesAreLoaded() {
     assertThat(MODULES.all().map(c -> c.getName())).contains("ha.model.NodeName");
   }

@@ -37,8 +37,8 @@ final class TextMatchRule implements Rule {
    */
   private static final Pattern FOREIGN =
       Pattern.compile(
-          ".*/(O2cbKernel|CommandRunner|Drbd|DiskHead|Umount|IpTool|ScriptChannel|LinkProbeSocket"
-              + "|FailureOutput|Kind|WebhookReader|FileFormat|HostInspector|ReplicaComparison"
+          ".*/(O2cbKernel|CommandRunner|DrbdDriver|DiskHead|Umount|IpTool|ScriptChannel|LinkProbeSocket"
+              + "|FailureOutput|Kind|WebhookReader|FileFormat|ReplicaComparison"
               + "|DiskCommands|Restic|ResticException)\\.java");
 
   @Override

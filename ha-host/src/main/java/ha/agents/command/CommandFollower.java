@@ -108,6 +108,11 @@ final class CommandFollower implements Following {
     }
   }
 
+  @Override
+  public synchronized boolean isRunning() {
+    return running.isPresent();
+  }
+
   private synchronized boolean isClosed() {
     return closed;
   }

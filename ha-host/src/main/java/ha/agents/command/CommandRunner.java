@@ -3,6 +3,7 @@ package ha.agents.command;
 import ha.model.MonoTime;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,13 +56,36 @@ public final class CommandRunner implements Commands {
 
   @Override
   public CommandOutcome run(Command command, MonoTime deadline) throws InterruptedException {
+    return execute(
+        command, deadline, Redirect.DISCARD, new OutputTap(InputStream.nullInputStream()));
+  }
+
+  @Override
+  public CommandOutcome query(Command command, MonoTime deadline) throws InterruptedException {
+    try (OutputPipe pipe = OutputPipe.open(launcher)) {
+      return execute(
+          command.forParsing(), deadline, pipe.writeEnd(), new OutputTap(pipe.readEnd()));
+    } catch (IOException e) {
+      return new CommandOutcome.NotStarted(command + ": " + e.getMessage());
+    }
+  }
+
+  /** {@code errors} reads the error output that is redirected to {@code errorTarget}. */
+  private CommandOutcome execute(
+      Command command, MonoTime deadline, Redirect errorTarget, OutputTap errors)
+      throws InterruptedException {
     MonoTime began = clock.now();
     try (OutputPipe pipe = OutputPipe.open(launcher)) {
       Process process =
-          launcher.start(command, b -> connect(b.redirectOutput(pipe.writeEnd()), command));
+          launcher.start(
+              command,
+              b ->
+                  b.redirectOutput(pipe.writeEnd())
+                      .redirectError(errorTarget)
+                      .redirectErrorStream(command.errorsToo()));
       Optional<Path> note = noted(process);
       try {
-        return await(command, process, pipe.readEnd(), began, deadline);
+        return await(command, process, pipe.readEnd(), errors, began, deadline);
       } finally {
         forget(note);
       }
@@ -84,24 +108,30 @@ public final class CommandRunner implements Commands {
   }
 
   private CommandOutcome await(
-      Command command, Process process, InputStream stream, MonoTime began, MonoTime deadline)
+      Command command,
+      Process process,
+      InputStream stream,
+      OutputTap errors,
+      MonoTime began,
+      MonoTime deadline)
       throws InterruptedException {
     WholeOutput whole = new WholeOutput(stream);
     OutputTap output = new OutputTap(command.errorsToo() ? stream : whole);
     try {
-      if (!endsBy(deadline, process, output)) {
+      if (!endsBy(deadline, process, output, errors)) {
         return expire(process, output);
       }
     } catch (InterruptedException e) {
       expire(process, output);
       throw e;
     }
-    CommandOutcome outcome =
-        ended(command, process.exitValue(), output.text(), clock.now().since(began));
+    String text =
+        process.exitValue() == 0 || errors.text().isBlank() ? output.text() : errors.text();
+    CommandOutcome outcome = ended(command, process.exitValue(), text, clock.now().since(began));
     return command.errorsToo() ? outcome : whole.completed(outcome);
   }
 
-  private boolean endsBy(MonoTime deadline, Process process, OutputTap output)
+  private boolean endsBy(MonoTime deadline, Process process, OutputTap output, OutputTap errors)
       throws InterruptedException {
     long leftNanos = deadline.since(clock.now()).toNanos();
     long endNanos = System.nanoTime() + leftNanos;
@@ -109,6 +139,7 @@ public final class CommandRunner implements Commands {
     Pause whileSilent = new Pause();
     while (leftNanos > 0) {
       boolean wrote = output.take();
+      wrote |= errors.take();
       if (wrote) {
         whileSilent = new Pause();
       }
@@ -144,14 +175,6 @@ public final class CommandRunner implements Commands {
       }
     } catch (IOException e) {
       LOG.warn("Cannot remove the record of a finished process: {}", e.toString());
-    }
-  }
-
-  private static void connect(ProcessBuilder builder, Command command) {
-    if (command.errorsToo()) {
-      builder.redirectErrorStream(true);
-    } else {
-      builder.redirectError(ProcessBuilder.Redirect.DISCARD);
     }
   }
 

@@ -14,6 +14,14 @@ public interface Commands {
   CommandOutcome run(Command command, MonoTime deadline) throws InterruptedException;
 
   /**
+   * Runs a command {@linkplain Command#forParsing for parsing}. If it fails, the outcome has its
+   * error output instead, unless that is blank.
+   */
+  default CommandOutcome query(Command command, MonoTime deadline) throws InterruptedException {
+    return run(command.forParsing(), deadline);
+  }
+
+  /**
    * Keeps {@code command} running, and delivers each output line on a separate thread. After each
    * restart, the program's initial output is delivered again.
    */

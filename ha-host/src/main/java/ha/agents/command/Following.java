@@ -4,7 +4,21 @@ package ha.agents.command;
 @FunctionalInterface
 public interface Following extends AutoCloseable {
   /** For implementations that cannot follow output. */
-  Following NONE = () -> {};
+  Following NONE =
+      new Following() {
+        @Override
+        public boolean isRunning() {
+          return false;
+        }
+
+        @Override
+        public void close() {}
+      };
+
+  /** False while the program is waiting for its restart, so that its events are lost. */
+  default boolean isRunning() {
+    return true;
+  }
 
   @Override
   void close();

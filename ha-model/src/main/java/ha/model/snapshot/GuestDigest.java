@@ -1,12 +1,12 @@
 package ha.model.snapshot;
-import ha.model.xml.InvalidXmlException;
-import ha.pacemaker.cib.XmlElement;
 
 import ha.model.ResourceId;
 import ha.model.Sha256;
 import ha.model.definition.AgentRef;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.XlSettings;
+import ha.model.xml.InvalidXmlException;
+import ha.model.xml.XmlTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,26 +95,26 @@ public final class GuestDigest {
     return text.substring(0, path).replaceAll(", +", ",") + text.substring(path);
   }
 
-  
+  private static String xml(String text) {
+    try {
+      XmlTree root = XmlTree.parse(text);
+      root.children().removeIf(child -> ANNOTATIONS.contains(child.qualifiedName()));
+      return hash(List.of("", root.qualifiedName() + "=" + digest(root)));
+    } catch (InvalidXmlException e) {
+      return text;
+    }
+  }
 
-private static String xml(String text) {
- try {
-   XmlElement root = XmlElement.parse(text);
-   root.children().removeIf(child -> ANNOTATIONS.contains(child.qualifiedName()));
-   return hash(List.of("", root.qualifiedName() + "=" + digest(root)));
- } catch (InvalidXmlException e) { return text; }
-}
-
-/** The order of children matters to libvirt only among those of the same name. */
-private static String digest(XmlElement element) {
-  List<Map.Entry<String, String>> parts = new ArrayList<>();
-  element.attributes().forEach((name, value) -> parts.add(Map.entry("@" + name, value)));
-  element.children().forEach(child -> parts.add(Map.entry(child.qualifiedName(), digest(child))));
-  parts.sort(Map.Entry.comparingByKey());
-  List<String> all = new ArrayList<>(List.of(element.text()));
-  parts.forEach(part -> all.add(part.getKey() + "=" + part.getValue()));
-  return hash(all);
-}
+  /** The order of children matters to libvirt only among those of the same name. */
+  private static String digest(XmlTree element) {
+    List<Map.Entry<String, String>> parts = new ArrayList<>();
+    element.attributes().forEach((name, value) -> parts.add(Map.entry("@" + name, value)));
+    element.children().forEach(child -> parts.add(Map.entry(child.qualifiedName(), digest(child))));
+    parts.sort(Map.Entry.comparingByKey());
+    List<String> all = new ArrayList<>(List.of(element.text()));
+    parts.forEach(part -> all.add(part.getKey() + "=" + part.getValue()));
+    return hash(all);
+  }
 
   private static String hash(List<String> parts) {
     return Sha256.hex(String.join("\0", parts)).substring(0, 32);

@@ -5,7 +5,7 @@ import java.util.List;
 /** Replaces an element of well-formed domain XML, and keeps the comments and the layout. */
 public record DomainText(String text) {
   /** Only a child of the root is replaced. The text stays as it is if there is none. */
-public   public DomainText replacing(String name, String element) {
+  public DomainText replacing(String name, String element) {
     int depth = 0;
     int start = 0;
     for (int at = text.indexOf('<'); at >= 0; at = text.indexOf('<', end(at))) {
@@ -24,7 +24,7 @@ public   public DomainText replacing(String name, String element) {
   }
 
   /** The index after the tag, comment or other markup that starts here. */
-public   private int end(int start) {
+  private int end(int start) {
     for (List<String> marks :
         List.of(List.of("<!--", "-->"), List.of("<![CDATA[", "]]>"), List.of("<?", "?>"))) {
       if (text.startsWith(marks.getFirst(), start)) {
@@ -39,7 +39,7 @@ public   private int end(int start) {
     return after(">", at);
   }
 
-public   private int after(String mark, int from) {
+  private int after(String mark, int from) {
     int index = text.indexOf(mark, from);
     if (index < 0) {
       throw new IllegalArgumentException("the XML lacks a closing " + mark);

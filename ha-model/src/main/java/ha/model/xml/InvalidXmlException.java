@@ -10,5 +10,7 @@ public final class InvalidXmlException extends IllegalArgumentException {
   }
 
   /** Counted from the first line with text; 0 if unknown. */
-  public int line() { return line; }
+  public int line() {
+    return line;
+  }
 }

@@ -1,20 +1,18 @@
 package ha.setup.preflight;
 
+import ha.host.drbd.DrbdDriver;
+import ha.host.drbd.DrbdDump;
 import ha.model.definition.DrbdVolumes;
 import ha.model.definition.ResourceDefinition.Primitive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Finds DRBD volumes that are promoted outside the cluster: at boot ({@code become-primary-on} in
  * DRBD 8), or when they are opened ({@code auto-promote}, the default in DRBD 9).
  */
 final class DrbdPromotion {
-  private static final Pattern AT_BOOT = Pattern.compile("(?m)^\\s*become-primary-on\\s+[^;]+;");
-  private static final Pattern AUTO_PROMOTE =
-      Pattern.compile("(?m)^\\s*auto-promote\\s*(\\w*)\\s*;");
 
   private DrbdPromotion() {}
 
@@ -33,10 +31,9 @@ final class DrbdPromotion {
   }
 
   private static Optional<PreflightIssue> check(FactSource source, String volume, boolean nine) {
-    String dump;
+    DrbdDump dump;
     try {
-      // Without --verbose, drbdadm leaves out the section "common".
-      dump = source.output("drbdadm", "dump", volume, "--verbose");
+      dump = source.query(DrbdDriver.dump(volume));
     } catch (FactSource.ToolFailure e) {
       return Optional.of(
           PreflightIssue.unseen(
@@ -44,17 +41,14 @@ final class DrbdPromotion {
               "the DRBD configuration of " + volume + " cannot be read: " + e.getMessage(),
               e.remedy()));
     }
-    if (AT_BOOT.matcher(dump).find()) {
+    if (dump.promotesAtBoot()) {
       return Optional.of(
           PreflightIssue.refuses(
               SetupCode.STARTED_AT_BOOT,
               "DRBD promotes " + volume + " at boot, but only the cluster may do that",
               "remove 'become-primary-on' from the DRBD resource's configuration in /etc/drbd.d"));
     }
-    // The resource is printed after "common" and overrides it, so the last setting counts.
-    String autoPromote =
-        AUTO_PROMOTE.matcher(dump).results().map(m -> m.group(1)).reduce("yes", (_, last) -> last);
-    return nine && !autoPromote.matches("no|false|off")
+    return nine && dump.promotesAutomatically()
         ? Optional.of(
             PreflightIssue.warns(
                 SetupCode.STARTED_AT_BOOT,

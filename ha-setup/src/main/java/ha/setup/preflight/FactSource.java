@@ -6,6 +6,7 @@ import ha.agents.command.CommandOutcome;
 import ha.agents.command.CommandRunner;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
+import ha.host.ToolQuery;
 import ha.model.system.OptionalFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -125,5 +126,13 @@ record FactSource(Path root, Commands commands) {
         program.equals("ip")
             ? "apt install iproute2, or dnf install iproute"
             : "install the package that contains " + program);
+  }
+
+  <T> T query(ToolQuery<T> query) throws ToolFailure {
+    return query
+        .reader()
+        .apply(
+            output(
+                query.words().getFirst(), query.words().stream().skip(1).toArray(String[]::new)));
   }
 }

@@ -1,17 +1,16 @@
 package ha.setup.preflight;
 
+import ha.host.lvm.LvmDeviceSettings;
+import ha.host.lvm.LvmDriver;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
 import ha.model.definition.DrbdVolumes;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** Checks that the host cannot activate a guest's logical volumes, which would block a demotion. */
 final class LvmFilter {
-  private static final Pattern RULE = Pattern.compile("\"([ar])[^\"]([^\"]*)[^\"]\"");
 
   /** The device of the first managed volume. */
   private static final String DEVICE = "/dev/drbd100";
@@ -26,19 +25,11 @@ final class LvmFilter {
       return Optional.empty();
     }
     try {
-      List<String> settings =
-          source
-              .output("lvmconfig", "--typeconfig", "full", "devices")
-              .lines()
-              .map(String::strip)
-              .toList();
+      LvmDeviceSettings settings = source.query(LvmDriver.deviceSettings());
       // With a devices file, LVM uses only the listed devices and ignores the filters.
       boolean listed =
-          settings.contains("use_devicesfile=1")
-              && Files.exists(source.at("/etc/lvm/devices/system.devices"));
-      return listed
-              || settings.stream()
-                  .anyMatch(line -> line.startsWith("global_filter=") && rejectsDrbd(line))
+          settings.usesDevicesFile() && Files.exists(source.at("/etc/lvm/devices/system.devices"));
+      return listed || settings.rejects(DEVICE)
           ? Optional.empty()
           : Optional.of(
               PreflightIssue.warns(
@@ -56,15 +47,5 @@ final class LvmFilter {
               "cannot check the LVM filter: unsupported pattern " + e.getPattern(),
               "check that global_filter in /etc/lvm/lvm.conf rejects " + DEVICE));
     }
-  }
-
-  /** The first matching rule decides. A device that matches no rule is accepted. */
-  private static boolean rejectsDrbd(String filter) {
-    return RULE.matcher(filter)
-        .results()
-        .filter(rule -> Pattern.compile(rule.group(2).replace("\\\\", "\\")).matcher(DEVICE).find())
-        .findFirst()
-        .filter(rule -> rule.group(1).equals("r"))
-        .isPresent();
   }
 }

@@ -1,5 +1,8 @@
 package ha.setup.preflight;
 
+import ha.host.drbd.DrbdDriver;
+import ha.host.lvm.LvmDriver;
+import ha.host.xen.XenDriver;
 import ha.model.system.HostPackages;
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.NetworkBridges;
@@ -14,8 +17,6 @@ import java.util.stream.Stream;
 /** Reports what a server needs to run VMs. It never stops a setup, because VMs are optional. */
 public final class VmReadiness {
   private static final Pattern CPU_FLAG = Pattern.compile("(?m)^flags\\s*:.*\\b(vmx|svm)\\b");
-
-  private static final Pattern FREE_GROUP = Pattern.compile("(?m)^ *(\\S+) +([1-9]\\d*) *$");
 
   /** In raw output, empty columns leave only their separators. */
   private static final Pattern BLANK_DISK =
@@ -44,7 +45,7 @@ public final class VmReadiness {
     firmware();
     storage();
     bridge();
-    require("drbdadm", "drbd-utils");
+    require(DrbdDriver.ADMIN, "drbd-utils");
     require("qemu-img", "qemu-utils");
     require("xorrisofs", "xorriso");
 
@@ -80,7 +81,7 @@ public final class VmReadiness {
   private void hypervisor() {
     if (isXenHost(source)) {
       found.add("Xen dom0");
-      require("xl", "xen-utils-common");
+      require(XenDriver.PROGRAM, "xen-utils-common");
       return;
     }
     if (Files.exists(source.at("/dev/kvm"))) {
@@ -122,8 +123,7 @@ public final class VmReadiness {
   private void storage() {
     try {
       if (require("vgs", "lvm2")) {
-        String output = source.output("vgs", "--noheadings", "-o", "vg_name,vg_free_count");
-        List<String> groups = firstColumn(FREE_GROUP, output);
+        List<String> groups = source.query(LvmDriver.groupsWithFreeSpace());
         if (!groups.isEmpty()) {
           found.add("free space in volume group " + String.join(", ", groups));
           return;

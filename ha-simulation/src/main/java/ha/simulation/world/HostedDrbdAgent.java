@@ -23,6 +23,7 @@ import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.runtime.agent.ClusterFacts;
+import ha.host.view.HostView;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import ha.model.ResourceId;
@@ -70,7 +71,8 @@ final class HostedDrbdAgent implements MonoClock, Commands, AttributeSink {
             this::ask,
             () -> daemon.core().controller().record(),
             Optional::empty,
-            Optional::empty);
+            Optional::empty,
+            new HostView(this));
     Path root = volume.systemRoot();
     this.agent =
         new DrbdAgent(new AgentSettings(root, root, root, root, this, this, cluster), root);

@@ -1,6 +1,7 @@
 package ha.storage.host;
 
 import ha.api.job.HostInventory.InspectedDisk;
+import ha.host.lvm.LvmRow;
 import ha.model.Phrases;
 import java.io.IOException;
 import java.util.List;
@@ -25,20 +26,19 @@ record DiskInspector(StorageTools tools) {
         StorageTools.json(listing, Listing.class).blockdevices().stream()
             .findFirst()
             .orElseThrow(() -> new IOException("lsblk does not list " + path));
-    Optional<Lvm.LvmRow> member =
+    Optional<LvmRow> member =
         new Lvm(tools)
             .physicalVolumes().stream()
-                .filter(row ->
-                    row.text("pv_name").equals(device.name()) && !row.text("vg_name").isEmpty())
+                .filter(row -> row.disk().equals(device.name()) && !row.group().isEmpty())
                 .findFirst();
-    Optional<String> group = member.map(row -> row.text("vg_name"));
+    Optional<String> group = member.map(row -> row.group());
     return new InspectedDisk(
         device.size(),
         group,
         group.isPresent()
             ? Optional.of("belongs to the volume group " + group.get())
             : obstacle(device),
-        member.map(Lvm.LvmRow::uuid),
+        member.map(LvmRow::uuid),
         sectorBytes(path));
   }
 

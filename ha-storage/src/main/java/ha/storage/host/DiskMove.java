@@ -1,5 +1,8 @@
 package ha.storage.host;
 
+import ha.host.lvm.ExtentRange;
+import ha.host.lvm.LvmDriver;
+import ha.host.lvm.LvmRow;
 import ha.model.volume.ManagedVolume;
 import java.io.IOException;
 import java.util.List;
@@ -19,12 +22,12 @@ record DiskMove(Lvm lvm, ManagedVolume volume, ManagedVolume.Backing replica) {
   private static final ReentrantLock ONE_MOVE = new ReentrantLock();
 
   void addDisk() throws IOException, InterruptedException {
-    Lvm.LvmRow disk =
+    LvmRow disk =
         lvm.createPhysicalVolume(
             replica.disk().orElseThrow(), replica.physicalVolume().orElseThrow());
-    if (disk.text("vg_name").isEmpty()) {
-      lvm.tools().run("sync", disk.text("pv_name"));
-      lvm.run("vgextend", replica.volumeGroup(), disk.text("pv_name"));
+    if (disk.group().isEmpty()) {
+      lvm.tools().run("sync", disk.disk());
+      lvm.run(LvmDriver.extendGroup(replica.volumeGroup(), disk.disk()));
     }
     lvm.flush(replica.volumeGroup());
   }
@@ -39,20 +42,19 @@ record DiskMove(Lvm lvm, ManagedVolume volume, ManagedVolume.Backing replica) {
   }
 
   private void moveChunks(IntConsumer progress) throws IOException, InterruptedException {
-    long bytes = lvm.requireOwn(volume, replica).number("lv_size");
+    long bytes = lvm.requireOwn(volume, replica).bytes();
     String target = lvm.diskPath(replica.physicalVolume().orElseThrow());
     ExtentCopy copy = new ExtentCopy(lvm, replica.volumeGroup());
     copy.resumeAfterCrash(replica.logicalVolume());
     while (true) {
-      List<Lvm.ExtentRange> all = lvm.extents(replica);
-      List<Lvm.ExtentRange> left =
-          all.stream().filter(range -> !range.disk().equals(target)).toList();
+      List<ExtentRange> all = lvm.extents(replica);
+      List<ExtentRange> left = all.stream().filter(range -> !range.disk().equals(target)).toList();
       if (left.isEmpty()) {
         break;
       }
       progress.accept((int) (100 - 100 * count(left) / count(all)));
       String chunk = left.getFirst().argument(Math.ceilDiv(CHUNK_BYTES, bytes / count(all)));
-      lvm.run("pvchange", "--addtag", REPLACED_TAG, left.getFirst().disk());
+      lvm.run(LvmDriver.tagDisk(left.getFirst().disk(), REPLACED_TAG));
       StorageTools.runToCompletion(() -> copy.run(replica.logicalVolume(), chunk, target));
     }
     releaseEmptyDisks();
@@ -60,19 +62,19 @@ record DiskMove(Lvm lvm, ManagedVolume volume, ManagedVolume.Backing replica) {
 
   /** LVM does not activate a volume group at boot if one of its disks has been unplugged. */
   private void releaseEmptyDisks() throws IOException, InterruptedException {
-    for (Lvm.LvmRow disk : lvm.physicalVolumes()) {
-      if (disk.text("vg_name").equals(replica.volumeGroup())
-          && disk.tags("pv_tags").contains(REPLACED_TAG)
-          && disk.number("pv_used") == 0) {
-        lvm.run("vgreduce", replica.volumeGroup(), disk.text("pv_name"));
+    for (LvmRow disk : lvm.physicalVolumes()) {
+      if (disk.group().equals(replica.volumeGroup())
+          && disk.diskTags().contains(REPLACED_TAG)
+          && disk.diskUsedBytes() == 0) {
+        lvm.run(LvmDriver.reduceGroup(replica.volumeGroup(), disk.disk()));
         lvm.flush(replica.volumeGroup());
-        lvm.run("pvremove", disk.text("pv_name"));
-        lvm.tools().run("sync", disk.text("pv_name"));
+        lvm.run(LvmDriver.releaseDisk(disk.disk()));
+        lvm.tools().run("sync", disk.disk());
       }
     }
   }
 
-  private static long count(List<Lvm.ExtentRange> ranges) {
-    return ranges.stream().mapToLong(Lvm.ExtentRange::count).sum();
+  private static long count(List<ExtentRange> ranges) {
+    return ranges.stream().mapToLong(ExtentRange::count).sum();
   }
 }

@@ -1,6 +1,6 @@
 package ha.storage.host;
 
-import ha.agents.drbd.DrbdStatistics;
+import ha.host.drbd.DrbdStatistics;
 import ha.model.volume.ManagedVolume;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,9 @@
 package ha.storage.host;
 
-import ha.agents.drbd.DrbdStatistics;
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdDriver;
+import ha.host.drbd.DrbdStatistics;
+import ha.host.drbd.ProcDrbd;
 import ha.model.Phrases;
 import ha.model.volume.ManagedVolume;
 import java.io.IOException;
@@ -8,13 +11,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** The DRBD commands for one managed volume, or for its disk {@code number}. */
 public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Integer> number) {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration SINGLE_TIMEOUT = Duration.ofMinutes(10);
-  private static final Pattern VERSION_9 = Pattern.compile("(?m)^version: (9|[1-9][0-9])\\.");
 
   public DrbdDevice(StorageTools tools, ManagedVolume volume) {
     this(tools, volume, Optional.empty());
@@ -42,7 +43,7 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
     if (!isModuleLoaded(tools.host())) {
       tools.run("modprobe", "drbd");
     }
-    return VERSION_9.matcher(tools.host().read("/proc/drbd").orElse("")).find();
+    return new ProcDrbd(tools.host().read("/proc/drbd").orElse("")).isDrbd9();
   }
 
   /** Empty if the replica is stopped. */
@@ -52,7 +53,7 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
 
   /** The input for {@link DrbdStatistics}. */
   String states() throws IOException, InterruptedException {
-    return isModuleLoaded(tools.host()) ? tools.query(DrbdStatistics.command("all")) : "";
+    return isModuleLoaded(tools.host()) ? tools.query(DrbdDriver.statistics(DrbdDriver.ALL)) : "";
   }
 
   public boolean is(Predicate<DrbdStatistics> state) throws IOException, InterruptedException {
@@ -74,8 +75,8 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
     }
   }
 
-  void admin(String command) throws IOException, InterruptedException {
-    tools.run("drbdadm", command, target());
+  void admin(DrbdAction command) throws IOException, InterruptedException {
+    tools.run(command.on(target()));
   }
 
   /**
@@ -85,22 +86,7 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
   void createMetadata(ManagedVolume.Backing replica) throws IOException, InterruptedException {
     // drbdmeta refuses a minor that is attached, even to the logical volume that this one replaces.
     String minor = is(state -> !state.isDiskless()) ? "-" : Integer.toString(disk().minor());
-    if (isDrbd9()) {
-      tools.run("drbdmeta", "--force", minor, "v09", replica.path(), "internal", "create-md", "1");
-    } else if (volume.isSingle()) {
-      // Otherwise DRBD splits all requests into 4 KiB until it has met a peer.
-      tools.run(
-          "drbdmeta",
-          "--force",
-          minor,
-          "v08",
-          replica.path(),
-          "internal",
-          "create-md",
-          "--peer-max-bio-size=1048576");
-    } else {
-      tools.run("drbdmeta", "--force", minor, "v08", replica.path(), "internal", "create-md");
-    }
+    tools.run(DrbdDriver.createMetadata(minor, replica.path(), isDrbd9(), volume.isSingle()));
   }
 
   /**
@@ -122,7 +108,7 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
     }
     host.write(path, text);
     try {
-      admin("dump");
+      admin(DrbdAction.CHECK_CONFIGURATION);
     } catch (IOException e) {
       if (old.isPresent()) {
         host.write(path, old.get());
@@ -157,7 +143,7 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
    */
   void saveBackingSize() throws IOException, InterruptedException {
     isDrbd9();
-    admin("check-resize");
+    admin(DrbdAction.CHECK_RESIZE);
     tools.run("sync", "-f", "/var/lib/drbd");
   }
 
@@ -165,7 +151,7 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
   void connect() throws IOException, InterruptedException {
     isDrbd9();
     if (!is(DrbdStatistics::isConnected)) {
-      admin("adjust");
+      admin(DrbdAction.ADJUST);
     }
     String addresses =
         Phrases.all(volume.replicas().stream().map(ManagedVolume.Backing::address).toList());
@@ -185,14 +171,14 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
   /** DRBD refuses this while the device is open. */
   void down() throws IOException, InterruptedException {
     if (statistics().isPresent()) {
-      tools.run("drbdsetup", "down", name());
+      tools.run(DrbdDriver.down(name()));
     }
   }
 
   /** Retries, because DRBD refuses a role change while the peer is making one. */
-  public void changeRole(String role) throws IOException, InterruptedException {
+  public void changeRole(DrbdAction role) throws IOException, InterruptedException {
     for (int attempt = 0; attempt < 5; attempt++) {
-      if (tools.succeeds("drbdadm", role, name())) {
+      if (tools.succeeds(role.on(name()))) {
         return;
       }
       Thread.sleep(Duration.ofMillis(500));

@@ -1,25 +1,26 @@
 package ha.storage.host;
 
-import ha.agents.drbd.DrbdStatistics;
 import ha.agents.drbd.ManagedDrbdFile;
+import ha.host.drbd.DrbdDriver;
+import ha.host.drbd.DrbdOptions;
+import ha.host.drbd.DrbdStatistics;
 import ha.model.NodeName;
 import ha.model.definition.ResyncRates;
 import ha.model.volume.ManagedVolume;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 
 /**
  * Updates the DRBD settings of this node's managed volumes while they are in use. It sets single
  * options, because {@code drbdadm adjust} would also attach disks and disallow two primaries.
  */
 public final class DrbdSettings {
-  private static final Pattern ADDRESS = Pattern.compile("(?m)^\\s*address\\s+(ipv[46] \\S+);");
+
   private static final int NO_MINOR = -1;
 
   private final StorageTools tools;
@@ -80,7 +81,7 @@ public final class DrbdSettings {
    */
   public void updateKernel(ManagedVolume volume, List<ManagedVolume> all)
       throws IOException, InterruptedException {
-    String states = tools.query(DrbdStatistics.command("all"));
+    String states = tools.query(DrbdDriver.statistics(DrbdDriver.ALL));
     DrbdDevice drbd = new DrbdDevice(tools, volume);
     DrbdStatistics state = DrbdStatistics.parse(drbd.name(), states).orElse(null);
     if (state == null || state.isSuspended() || drbd.isDrbd9()) {
@@ -91,21 +92,20 @@ public final class DrbdSettings {
       // The replica started just before a job listed the disk.
       new ResourceDisks(drbd, self).advance();
     }
-    String shown = tools.query("drbdsetup", "show", drbd.name(), "--show-defaults");
-    List<String> addresses = addresses(shown);
+    DrbdOptions shown = tools.query(DrbdDriver.optionsWithDefaults(drbd.name()));
+    Optional<DrbdOptions.DrbdEndpoints> link = shown.endpoints();
     // DRBD sends allow-two-primaries to the peer with every change of a network option.
-    boolean migrating =
-        !volume.hasClusterFileSystem() && differs(shown, "allow-two-primaries", "no");
-    if (addresses.size() == 2 && !migrating) {
-      // The peer's address is shown first.
+    boolean migrating = !volume.hasClusterFileSystem() && shown.allowsTwoPrimaries();
+    if (link.isPresent() && !migrating) {
       set(
           shown,
           DrbdConfigFile.NET_OPTIONS,
-          "net-options",
-          addresses.getLast(),
-          addresses.getFirst());
+          changes -> DrbdDriver.setNetOptions(link.get(), changes));
     }
-    set(shown, DrbdConfigFile.RESOURCE_OPTIONS, "resource-options", drbd.name());
+    set(
+        shown,
+        DrbdConfigFile.RESOURCE_OPTIONS,
+        changes -> DrbdDriver.setResourceOptions(drbd.name(), changes));
     for (int number : volume.numbers()) {
       ManagedVolume disk = volume.disk(number);
       boolean resyncing =
@@ -113,11 +113,10 @@ public final class DrbdSettings {
       Map<String, String> options = new TreeMap<>(DrbdConfigFile.diskOptions(rates));
       options.put(
           "resync-after", Integer.toString(resyncing ? predecessor(disk, all, states) : NO_MINOR));
-      // The options of the other disks are cut out.
-      String own =
-          shown.replaceAll(
-              "(?s)\\bvolume (?!" + number + " )\\d+ \\{.*?(?=\\bvolume \\d+ \\{|\\z)", "");
-      set(own, options, "disk-options", Integer.toString(disk.minor()));
+      set(
+          shown.ofDisk(number),
+          options,
+          changes -> DrbdDriver.setDiskOptions(disk.minor(), changes));
     }
   }
 
@@ -160,28 +159,14 @@ public final class DrbdSettings {
                 .isPresent());
   }
 
-  private void set(String shown, Map<String, String> options, String... command)
+  private void set(
+      DrbdOptions shown,
+      Map<String, String> wanted,
+      Function<Map<String, String>, List<String>> command)
       throws IOException, InterruptedException {
-    List<String> arguments = new ArrayList<>(List.of(command));
-    options.forEach((name, value) -> {
-      if (differs(shown, name, value)) {
-        arguments.add("--" + name + "=" + value);
-      }
-    });
-    if (arguments.size() > command.length) {
-      arguments.addFirst("drbdsetup");
-      tools.run(arguments.toArray(String[]::new));
+    Map<String, String> changes = shown.changesTo(wanted);
+    if (!changes.isEmpty()) {
+      tools.run(command.apply(changes));
     }
-  }
-
-  /** False if the option is not shown, as with the disk options of a replica without a disk. */
-  private static boolean differs(String shown, String option, String value) {
-    return StorageTools.found(Pattern.compile("(?m)^\\s*" + option + "\\s+(\\S+);"), shown)
-        .anyMatch(current -> !current.equals(value));
-  }
-
-  /** The peer's address and the local one, from {@code drbdsetup show}. */
-  static List<String> addresses(String shown) {
-    return StorageTools.found(ADDRESS, shown).map(address -> address.replace(' ', ':')).toList();
   }
 }

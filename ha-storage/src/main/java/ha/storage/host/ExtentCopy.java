@@ -1,9 +1,12 @@
 package ha.storage.host;
 
+import ha.host.lvm.LvmDriver;
+import ha.host.lvm.LvmRow;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Predicate;
 
 /**
  * A {@code pvmove} that survives a power loss. LVM switches to the copy without flushing it, and
@@ -14,19 +17,7 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
   /** Must not be interrupted, because LVM briefly suspends the logical volume. */
   void run(String logicalVolume, String extents, String target)
       throws IOException, InterruptedException {
-    // "+" makes it sleep before its first check, and "--atomic" switches all segments together.
-    List<String> command =
-        List.of(
-            "lvm",
-            "pvmove",
-            "--config",
-            "devices { " + Lvm.FILTER + " } global { use_lvmpolld = 0 }",
-            "--atomic",
-            "--interval=+86400",
-            "--name",
-            logicalVolume,
-            extents,
-            target);
+    List<String> command = LvmDriver.startMove(logicalVolume, extents, target);
     FutureTask<Boolean> sleeper =
         new FutureTask<>(() -> {
           lvm.tools().run(Lvm.REMAP_TIMEOUT, command);
@@ -52,17 +43,16 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
       StorageTools.await(
           Lvm.REMAP_TIMEOUT,
           "pvmove has not completed; check it with 'lvs --all'",
-          () -> mirrors().stream().allMatch(row -> row.text("copy_percent").startsWith("100")));
+          () -> mirrors().stream().allMatch(LvmRow::isCopied));
       lvm.flush(volumeGroup);
-      // With a source, pvmove would start a new move if the old one has just ended.
-      lvm.remap("pvmove", "--interval=1");
+      lvm.remap(LvmDriver.finishMoves());
     }
     lvm.flush(volumeGroup);
   }
 
   /** A crash right after the switch leaves an empty, virtual logical volume behind. */
   void resumeAfterCrash(String logicalVolume) throws IOException, InterruptedException {
-    for (Lvm.LvmRow leftover : temporaryVolumes("v")) {
+    for (LvmRow leftover : temporaryVolumes(LvmRow::isVirtual)) {
       lvm.remove(leftover);
     }
     try {
@@ -76,9 +66,9 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
   private IOException abort(String logicalVolume, IOException cause) throws InterruptedException {
     try {
       // An administrator may be moving other volumes. Without a source, pvmove aborts all moves.
-      for (Lvm.LvmRow mirror : mirrors()) {
+      for (LvmRow mirror : mirrors()) {
         if (moves(mirror, logicalVolume)) {
-          lvm.remap("pvmove", "--abort", mirror.text("move_pv"));
+          lvm.remap(LvmDriver.abortMove(mirror.moveSource()));
         }
       }
       return cause;
@@ -89,9 +79,9 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
   }
 
   /** During a move, LVM reports the mirror as the disk of the extents. */
-  private boolean moves(Lvm.LvmRow mirror, String logicalVolume)
+  private boolean moves(LvmRow mirror, String logicalVolume)
       throws IOException, InterruptedException {
-    String name = withoutBrackets(mirror.text("lv_name"));
+    String name = withoutBrackets(mirror.volume());
     return lvm.extents().stream()
         .filter(range -> range.volumeGroup().equals(volumeGroup))
         .filter(range -> range.logicalVolume().equals(logicalVolume))
@@ -102,17 +92,12 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
     return hiddenVolume.replace("[", "").replace("]", "");
   }
 
-  private List<Lvm.LvmRow> mirrors() throws IOException, InterruptedException {
-    return temporaryVolumes("p");
+  private List<LvmRow> mirrors() throws IOException, InterruptedException {
+    return temporaryVolumes(LvmRow::isMoveMirror);
   }
 
-  /** LVM reserves these names. {@code type} is the first letter of the attributes. */
-  private List<Lvm.LvmRow> temporaryVolumes(String type) throws IOException, InterruptedException {
-    return lvm
-        .report("lvs", "vg_name,lv_name,lv_attr,copy_percent,move_pv", "--all", volumeGroup)
-        .stream()
-        .filter(row -> row.text("lv_name").matches("\\[?pvmove[0-9]+]?|pvmove[0-9]+_mimage_[01]"))
-        .filter(row -> row.text("lv_attr").startsWith(type))
-        .toList();
+  private List<LvmRow> temporaryVolumes(Predicate<LvmRow> type)
+      throws IOException, InterruptedException {
+    return lvm.tools().query(LvmDriver.moveVolumes(volumeGroup)).stream().filter(type).toList();
   }
 }

@@ -3,7 +3,8 @@ package ha.storage.host;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import ha.agents.Tools;
 import ha.agents.command.Command;
-import ha.agents.drbd.DrbdStatistics;
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdStatistics;
 import ha.model.NodeName;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
@@ -69,7 +70,7 @@ record FioBenchmark(StorageTools tools, JobPlan plan, NodeName self) {
       throws IOException, InterruptedException {
     DrbdDevice drbd = new DrbdDevice(tools, volume);
     drbd.awaitPeer("the scratch volume is not in sync", DrbdStatistics::isInSync);
-    drbd.changeRole("primary");
+    drbd.changeRole(DrbdAction.PRIMARY);
     if (peers.isPresent()) {
       new DrbdDevice(tools, peers.get())
           .awaitPeer(PEER_MISSING, state -> state.peerRole().equals("Primary"));
@@ -78,7 +79,7 @@ record FioBenchmark(StorageTools tools, JobPlan plan, NodeName self) {
     if (!drbd.is(DrbdStatistics::isInSync)) {
       throw new IOException("the replicas were disconnected during the measurement");
     }
-    drbd.changeRole("secondary");
+    drbd.changeRole(DrbdAction.SECONDARY);
     return result;
   }
 

@@ -1,6 +1,6 @@
 package ha.storage.host;
 
-import static ha.storage.host.StorageTools.found;
+import static ha.host.ToolText.found;
 
 import ha.agents.Tools;
 import ha.agents.command.Command;
@@ -8,6 +8,11 @@ import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InspectedDisk;
 import ha.api.job.HostInventory.InventoryQuery;
 import ha.api.job.HostInventory.VolumeGroup;
+import ha.host.drbd.DrbdDriver;
+import ha.host.drbd.DrbdDump;
+import ha.host.lvm.ExtentRange;
+import ha.host.lvm.LvmDriver;
+import ha.host.lvm.LvmRow;
 import ha.model.NodeName;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,9 +35,9 @@ public final class HostInspector {
   /** The Debian package of each program that a job may need. */
   public static final Map<String, String> PACKAGES =
       Map.ofEntries(
-          Map.entry("lvm", "lvm2"),
-          Map.entry("drbdadm", "drbd-utils"),
-          Map.entry("drbdmeta", "drbd-utils"),
+          Map.entry(LvmDriver.PROGRAM, "lvm2"),
+          Map.entry(DrbdDriver.ADMIN, "drbd-utils"),
+          Map.entry(DrbdDriver.META, "drbd-utils"),
           Map.entry("blkdiscard", "util-linux"),
           Map.entry("mkfs.ext4", "e2fsprogs"),
           Map.entry("mkfs.xfs", "xfsprogs"),
@@ -42,14 +47,8 @@ public final class HostInspector {
           Map.entry(DrbdConfigFile.HANDLER, "ha"),
           Map.entry(HostInventory.DRBD_MODULE, "linux-image-generic"));
 
-  private static final Pattern RESOURCE = Pattern.compile("(?m)^resource\\s+\"?([^\\s\"{]+)");
   private static final Pattern RESOURCE_FILE = Pattern.compile("(?m)^(.+)\\.res$");
-  private static final Pattern MINOR =
-      Pattern.compile("(?m)^\\s*device\\s[^;]*?(?:minor\\s+|/dev/drbd)([0-9]{1,7})\\s*;");
-  private static final Pattern PORT =
-      Pattern.compile("(?m)^\\s*(?:address|host)\\s[^;]*:([0-9]{1,5})\\s*;");
-  private static final Pattern RUNNING_RESOURCE =
-      Pattern.compile("(?m)^exists resource name:(\\S+)");
+
   private static final Pattern DEVICE_NODE = Pattern.compile("(?m)^drbd([0-9]{1,7})$");
 
   /** A socket in {@code /proc/net/tcp} in the state LISTEN. */
@@ -92,14 +91,14 @@ public final class HostInspector {
           node, addresses, new ImageInspector(tools, node).facts(query.image().get()));
     }
     List<String> missing = missingPrograms();
-    boolean hasLvm = !missing.contains("lvm");
-    String configuration = missing.contains("drbdadm") ? "" : drbdConfiguration();
-    List<String> resources = new ArrayList<>(found(RESOURCE, configuration).toList());
+    boolean hasLvm = !missing.contains(LvmDriver.PROGRAM);
+    DrbdDump configuration =
+        missing.contains(DrbdDriver.ADMIN) ? DrbdDump.EMPTY : drbdConfiguration();
+    List<String> resources = new ArrayList<>(configuration.resources().toList());
     // A new volume needs the file name too, whatever the file contains.
     found(RESOURCE_FILE, String.join("\n", host.list("/etc/drbd.d"))).forEach(resources::add);
-    if (DrbdDevice.isModuleLoaded(host) && !missing.contains("drbdadm")) {
-      found(RUNNING_RESOURCE, tools.query("drbdsetup", "events2", "--now", "all"))
-          .forEach(resources::add);
+    if (DrbdDevice.isModuleLoaded(host) && !missing.contains(DrbdDriver.ADMIN)) {
+      resources.addAll(tools.query(DrbdDriver.runningResources()));
     }
     List<String> devices = host.list("/dev");
     String sockets = host.read("/proc/net/tcp").orElse("") + host.read("/proc/net/tcp6").orElse("");
@@ -115,12 +114,13 @@ public final class HostInspector {
         hasLvm ? volumeGroups() : List.of(),
         devices.stream().filter(name -> name.startsWith("ha")).toList(),
         resources.stream().distinct().toList(),
-        Stream.concat(found(MINOR, configuration), found(DEVICE_NODE, String.join("\n", devices)))
-            .map(Integer::valueOf)
+        Stream.concat(
+                configuration.minors(),
+                found(DEVICE_NODE, String.join("\n", devices)).map(Integer::valueOf))
             .distinct()
             .toList(),
         Stream.concat(
-                found(PORT, configuration).map(Integer::valueOf),
+                configuration.ports(),
                 found(LISTENER, sockets).map(hex -> Integer.valueOf(hex, 16)))
             .distinct()
             .toList(),
@@ -135,11 +135,10 @@ public final class HostInspector {
   }
 
   /** {@code drbdadm dump all} fails if no resource is defined, depending on its version. */
-  private String drbdConfiguration() throws IOException, InterruptedException {
-    Command dump = Command.of(List.of("drbdadm", "dump", "all"), Tools.environment());
-    boolean empty =
-        host.run(dump, Duration.ofSeconds(30)).output().contains("no resources defined");
-    return empty ? "" : tools.query(dump.arguments());
+  private DrbdDump drbdConfiguration() throws IOException, InterruptedException {
+    Command dump = Command.of(DrbdDriver.dumpAll().words(), Tools.environment());
+    boolean empty = DrbdDriver.reportsNoResources(host.run(dump, Duration.ofSeconds(30)).output());
+    return empty ? DrbdDump.EMPTY : tools.query(DrbdDriver.dumpAll());
   }
 
   private List<String> missingPrograms() throws IOException, InterruptedException {
@@ -159,30 +158,29 @@ public final class HostInspector {
     return missing;
   }
 
-  private HostInventory.PhysicalVolume physicalVolume(Lvm.LvmRow row, List<Lvm.ExtentRange> ranges)
+  private HostInventory.PhysicalVolume physicalVolume(LvmRow row, List<ExtentRange> ranges)
       throws InterruptedException {
-    String path = row.text("pv_name");
+    String path = row.disk();
     SortedMap<String, Long> used = new TreeMap<>();
     ranges.stream()
         .filter(range -> range.disk().equals(path))
         .forEach(range ->
-            used.merge(
-                range.logicalVolume(), range.count() * row.number("vg_extent_size"), Long::sum));
+            used.merge(range.logicalVolume(), range.count() * row.extentBytes(), Long::sum));
     return new HostInventory.PhysicalVolume(
-        path, row.uuid(), row.number("pv_free"), new DiskInspector(tools).sectorBytes(path), used);
+        path, row.uuid(), row.diskFreeBytes(), new DiskInspector(tools).sectorBytes(path), used);
   }
 
   private List<VolumeGroup> volumeGroups() throws IOException, InterruptedException {
     Lvm lvm = new Lvm(tools);
-    List<Lvm.LvmRow> logicalVolumes = lvm.logicalVolumes();
+    List<LvmRow> logicalVolumes = lvm.logicalVolumes();
     Map<String, VolumeGroup> groups = new TreeMap<>();
-    List<Lvm.ExtentRange> ranges = lvm.extents();
-    for (Lvm.LvmRow row : lvm.physicalVolumes()) {
-      String name = row.text("vg_name");
+    List<ExtentRange> ranges = lvm.extents();
+    for (LvmRow row : lvm.physicalVolumes()) {
+      String name = row.group();
       SortedMap<String, Long> sizes = new TreeMap<>();
       logicalVolumes.stream()
-          .filter(lv -> lv.text("vg_name").equals(name))
-          .forEach(lv -> sizes.put(lv.text("lv_name"), lv.number("lv_size")));
+          .filter(lv -> lv.group().equals(name))
+          .forEach(lv -> sizes.put(lv.volume(), lv.bytes()));
       List<HostInventory.PhysicalVolume> disks =
           new ArrayList<>(groups.containsKey(name) ? groups.get(name).disks() : List.of());
       disks.add(physicalVolume(row, ranges));
@@ -190,10 +188,10 @@ public final class HostInspector {
           name,
           new VolumeGroup(
               name,
-              row.number("vg_free"),
-              row.number("vg_extent_size"),
-              row.isInOwnGroup(),
-              row.number("vg_missing_pv_count") > 0,
+              row.groupFreeBytes(),
+              row.extentBytes(),
+              Lvm.isInOwnGroup(row),
+              row.missingDisks() > 0,
               sizes,
               disks));
     }

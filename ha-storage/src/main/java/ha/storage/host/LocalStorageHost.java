@@ -5,6 +5,7 @@ import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
+import ha.host.view.HostView;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,9 +17,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The node on which this process runs. */
-public record LocalStorageHost(Commands commands, String fenceHandler, ImageFiles images)
+public record LocalStorageHost(
+    Commands commands, String fenceHandler, ImageFiles images, HostView view)
     implements StorageHost {
   private static final int MAX_LISTED = 10_000;
+
+  public LocalStorageHost(Commands commands, String fenceHandler, ImageFiles images) {
+    this(commands, fenceHandler, images, new HostView(MonoClock.SYSTEM));
+  }
 
   public LocalStorageHost(Commands commands, String fenceHandler) {
     this(commands, fenceHandler, ImageFiles.LOCAL);
@@ -27,6 +33,11 @@ public record LocalStorageHost(Commands commands, String fenceHandler, ImageFile
   @Override
   public CommandOutcome run(Command command, Duration timeout) throws InterruptedException {
     return commands.run(command, MonoClock.SYSTEM.now().plus(timeout));
+  }
+
+  @Override
+  public CommandOutcome query(Command command, Duration timeout) throws InterruptedException {
+    return commands.query(command, MonoClock.SYSTEM.now().plus(timeout));
   }
 
   @Override

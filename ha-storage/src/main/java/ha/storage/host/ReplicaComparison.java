@@ -1,10 +1,12 @@
 package ha.storage.host;
 
-import ha.agents.drbd.DrbdStatistics;
+import ha.host.drbd.DrbdDriver;
+import ha.host.drbd.DrbdStatistics;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
@@ -52,7 +54,7 @@ record ReplicaComparison(StorageTools tools, DrbdDevice drbd, IntConsumer progre
     // A run that an earlier daemon has started may have begun anywhere.
     StorageTools.await(() -> !drbd.is(DrbdStatistics::isVerifying));
     DrbdStatistics before = requireInSync();
-    verify("--start=0");
+    verify(Map.of("start", "0"));
     try {
       StorageTools.await(() -> {
         Optional<DrbdStatistics> running = drbd.statistics().filter(DrbdStatistics::isVerifying);
@@ -64,20 +66,18 @@ record ReplicaComparison(StorageTools tools, DrbdDevice drbd, IntConsumer progre
         return running.isEmpty();
       });
     } catch (InterruptedException e) {
-      verify("--stop=0");
+      verify(Map.of("stop", "0"));
       throw e;
     }
     // The kernel writes its summary before it leaves the verifying state.
     return lastRun(tools.query("dmesg"), drbd.disk().minor(), requireInSync().outOfSyncKib() == 0);
   }
 
-  private void verify(String option) throws IOException, InterruptedException {
-    if (drbd.isDrbd9()) {
-      tools.run(
-          "drbdsetup", "verify", drbd.name(), "1", drbd.number().orElse(0).toString(), option);
-    } else {
-      tools.run("drbdsetup", "verify", Integer.toString(drbd.disk().minor()), option);
-    }
+  private void verify(Map<String, String> range) throws IOException, InterruptedException {
+    tools.run(
+        drbd.isDrbd9()
+            ? DrbdDriver.verify(drbd.name(), drbd.number().orElse(0), range)
+            : DrbdDriver.verify(drbd.disk().minor(), range));
   }
 
   /**

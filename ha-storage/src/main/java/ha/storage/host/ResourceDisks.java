@@ -1,14 +1,17 @@
 package ha.storage.host;
 
-import ha.agents.drbd.DrbdStatistics;
 import ha.agents.drbd.ManagedDrbdFile;
-import ha.agents.drbd.ProcDrbd;
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdDriver;
+import ha.host.drbd.DrbdStatistics;
+import ha.host.drbd.ProcDrbd;
 import ha.model.NodeName;
 import ha.model.definition.ResyncRates;
 import ha.model.volume.ManagedVolume;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -48,13 +51,7 @@ record ResourceDisks(DrbdDevice drbd, NodeName self) {
     DrbdStatistics state = DrbdStatistics.parse(drbd.name(), states, n -> n == number).orElse(null);
     ManagedVolume disk = drbd.volume().disk(number);
     if (state != null && !DrbdStatistics.minors(drbd.name(), states).containsValue(disk.minor())) {
-      drbd.tools()
-          .run(
-              "drbdsetup",
-              "new-minor",
-              drbd.name(),
-              Integer.toString(disk.minor()),
-              Integer.toString(number));
+      drbd.tools().run(DrbdDriver.addMinor(drbd.name(), disk.minor(), number));
       if (listed || drbd.isDrbd9()) {
         attach(disk);
       }
@@ -81,27 +78,16 @@ record ResourceDisks(DrbdDevice drbd, NodeName self) {
     new Lvm(drbd.tools()).requireOwn(disk, replica);
     String minor = Integer.toString(disk.minor());
     boolean drbd9 = drbd.isDrbd9();
-    drbd.tools()
-        .run("drbdmeta", minor, drbd9 ? "v09" : "v08", replica.path(), "internal", "apply-al");
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                "drbdsetup",
-                "attach",
-                minor,
-                replica.path(),
-                replica.path(),
-                "internal",
-                "--on-io-error=detach"));
+    drbd.tools().run(DrbdDriver.applyActivityLog(minor, replica.path(), drbd9));
+    Map<String, String> options = new LinkedHashMap<>(Map.of("on-io-error", "detach"));
     if (disk.hasExactSize()) {
-      command.add("--size=" + DrbdConfigFile.exactSize(disk));
+      options.put("size", DrbdConfigFile.exactSize(disk));
     }
     if (!drbd9) {
-      command.add("--fencing=" + DrbdConfigFile.FENCING);
-      DrbdConfigFile.diskOptions(ResyncRates.DEFAULT)
-          .forEach((name, value) -> command.add("--" + name + "=" + value));
+      options.put("fencing", DrbdConfigFile.FENCING);
+      options.putAll(DrbdConfigFile.diskOptions(ResyncRates.DEFAULT));
     }
-    drbd.tools().run(command.toArray(String[]::new));
+    drbd.tools().run(DrbdDriver.attach(minor, replica.path(), options));
   }
 
   private void list(int number) throws IOException, InterruptedException {
@@ -113,7 +99,7 @@ record ResourceDisks(DrbdDevice drbd, NodeName self) {
   void demote(int number) throws IOException, InterruptedException {
     Optional<String> minor = minor(number);
     if (minor.isPresent() && !drbd.isDrbd9()) {
-      drbd.tools().run("drbdsetup", "secondary", minor.get());
+      drbd.tools().run(DrbdDriver.demote(minor.get()));
     }
   }
 
@@ -135,16 +121,16 @@ record ResourceDisks(DrbdDevice drbd, NodeName self) {
       boolean peerDetached = state.peerDisk().equals("Diskless");
       if (!isPaired(state) && !(state.isConnected() && state.isDiskless())) {
         whileDisconnected(() -> {
-          drbd.tools().run("drbdsetup", "detach", minor);
-          drbd.tools().run("drbdsetup", "del-minor", minor);
+          drbd.tools().run(DrbdDriver.detach(minor));
+          drbd.tools().run(DrbdDriver.deleteMinor(minor));
         });
       } else if (!state.isDiskless()) {
         if (isFirst() || peerDetached) {
           // This fails if the peer is lost at that moment, and is then repeated.
-          drbd.tools().succeeds("drbdsetup", "detach", minor);
+          drbd.tools().succeeds(DrbdDriver.detach(minor));
         }
       } else if (!isPaired(state) || (isFirst() && peerDetached)) {
-        drbd.tools().run("drbdsetup", "del-minor", minor);
+        drbd.tools().run(DrbdDriver.deleteMinor(minor));
       }
       return false;
     });
@@ -155,11 +141,11 @@ record ResourceDisks(DrbdDevice drbd, NodeName self) {
       throws IOException, InterruptedException {
     boolean connected = drbd.is(DrbdStatistics::isConnected);
     if (connected) {
-      drbd.tools().run("drbdadm", "disconnect", "--force", drbd.name());
+      drbd.tools().run(DrbdAction.FORCE_DISCONNECT.on(drbd.name()));
     }
     task.run();
     if (connected) {
-      drbd.tools().succeeds("drbdadm", "connect", drbd.name());
+      drbd.tools().succeeds(DrbdAction.CONNECT.on(drbd.name()));
     }
   }
 

@@ -1,11 +1,13 @@
 package ha.storage.host;
 
-import ha.agents.drbd.DrbdStatistics;
 import ha.agents.drbd.ManagedDrbdFile;
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdDriver;
+import ha.host.drbd.DrbdOptions;
+import ha.host.drbd.DrbdStatistics;
 import ha.model.volume.ManagedVolume;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /** Creates a replica without a peer, and removes or adds the peer while the volume is in use. */
@@ -29,11 +31,11 @@ record SingleReplica(DrbdDevice drbd, ManagedVolume.Backing replica) {
     drbd.writeConfiguration(DrbdConfigFile::withoutFencing);
     if (!drbd.is(drbd::isCurrent)) {
       drbd.down();
-      drbd.admin("up");
+      drbd.admin(DrbdAction.UP);
       disconnect();
-      drbd.tools().run("drbdadm", "primary", "--force", drbd.name());
+      drbd.tools().run(DrbdAction.FORCE_PRIMARY.on(drbd.name()));
     }
-    drbd.changeRole("secondary");
+    drbd.changeRole(DrbdAction.SECONDARY);
   }
 
   /** The file changes first, because the agent would reconnect with the old one. */
@@ -51,7 +53,7 @@ record SingleReplica(DrbdDevice drbd, ManagedVolume.Backing replica) {
           new DrbdConfigFile(drbd.volume(), false)
               .withPeer(old, drbd.tools().host().fenceHandler()));
       // If this fails, the agent connects the replica.
-      drbd.tools().succeeds("drbdadm", "connect", drbd.name());
+      drbd.tools().succeeds(DrbdAction.CONNECT.on(drbd.name()));
     }
     awaitConnection();
   }
@@ -67,10 +69,10 @@ record SingleReplica(DrbdDevice drbd, ManagedVolume.Backing replica) {
   /** DRBD 8.4 identifies a connection by its addresses, which may no longer be in the file. */
   private void disconnect() throws IOException, InterruptedException {
     if (drbd.is(state -> !state.connection().equals("StandAlone"))) {
-      List<String> addresses =
-          DrbdSettings.addresses(drbd.tools().query("drbdsetup", "show", drbd.name()));
-      if (addresses.size() == 2) {
-        drbd.tools().run("drbdsetup", "disconnect", addresses.getLast(), addresses.getFirst());
+      Optional<DrbdOptions.DrbdEndpoints> link =
+          drbd.tools().query(DrbdDriver.options(drbd.name())).endpoints();
+      if (link.isPresent()) {
+        drbd.tools().run(DrbdDriver.disconnect(link.get()));
       }
     }
   }

@@ -1,8 +1,10 @@
 package ha.storage.host;
 
 import ha.agents.command.MonoClock;
-import ha.agents.drbd.DrbdStatistics;
 import ha.api.job.VmHost.InspectedImage;
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdStatistics;
+import ha.host.lvm.LvmRow;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
@@ -169,16 +171,16 @@ public final class StepRunner {
         "the peer has not attached its disk", state -> !state.peerDisk().equals("DUnknown"));
     if (drbd.is(
         state -> state.disk().equals(INCONSISTENT) && state.peerDisk().equals(INCONSISTENT))) {
-      tools.run("drbdadm", "new-current-uuid", "--clear-bitmap", drbd.name() + "/0");
+      tools.run(DrbdAction.SKIP_INITIAL_SYNC.on(drbd.name() + "/0"));
     }
     drbd.awaitPeer("the replicas did not become up to date", DrbdStatistics::isInSync);
   }
 
   private void createFileSystem() throws IOException, InterruptedException {
     initialize();
-    drbd.changeRole("primary");
+    drbd.changeRole(DrbdAction.PRIMARY);
     fileSystem().create();
-    drbd.changeRole("secondary");
+    drbd.changeRole(DrbdAction.SECONDARY);
     requireInSync("the file system was created");
   }
 
@@ -213,9 +215,9 @@ public final class StepRunner {
 
   private void fill(String during, DiskFiller filler) throws IOException, InterruptedException {
     initialize();
-    drbd.changeRole("primary");
+    drbd.changeRole(DrbdAction.PRIMARY);
     filler.fill(() -> requireInSync(during));
-    drbd.changeRole("secondary");
+    drbd.changeRole(DrbdAction.SECONDARY);
     requireInSync(during);
   }
 
@@ -229,7 +231,7 @@ public final class StepRunner {
 
   /** This step and {@link #resize} are used only while a node runs an older version. */
   private void extend() throws IOException, InterruptedException {
-    if (lvm.requireOwn(volume, replica).number("lv_size") < volume.backingBytes()) {
+    if (lvm.requireOwn(volume, replica).bytes() < volume.backingBytes()) {
       drbd.saveBackingSize();
       lvm.extend(volume, replica, List.of());
     }
@@ -241,10 +243,10 @@ public final class StepRunner {
     StorageTools.await(() ->
         drbd.is(state ->
             state.isPrimary() && (state.isInSync() || (state.isResyncing() && grown.test(state)))));
-    if (drbd.is(DrbdStatistics::isInSync) && !tools.succeeds("drbdadm", "resize", drbd.name())) {
+    if (drbd.is(DrbdStatistics::isInSync) && !tools.succeeds(DrbdAction.RESIZE.on(drbd.name()))) {
       // The peer may have been lost at that moment.
       StorageTools.await(() -> drbd.is(DrbdStatistics::isInSync));
-      drbd.admin("resize");
+      drbd.admin(DrbdAction.RESIZE);
     }
     // The command succeeds even if the peer's disk is too small, so the size is read back.
     drbd.awaitPeer(
@@ -319,9 +321,9 @@ public final class StepRunner {
             volume.peerOf(replica).node()
                 + " is no longer the only Primary, so nothing was copied");
       }
-      drbd.admin("disconnect");
+      drbd.admin(DrbdAction.DISCONNECT);
       // This fails if the agent has already reconnected the replica.
-      tools.succeeds("drbdadm", "connect", drbd.name());
+      tools.succeeds(DrbdAction.CONNECT.on(drbd.name()));
       awaitSync();
     }
   }
@@ -331,9 +333,9 @@ public final class StepRunner {
     // If the old addresses still work, a Primary may need the connection until it is in sync.
     awaitResync(state -> state.map(now -> !now.isConnected() || now.isInSync()).orElse(true));
     if (drbd.is(state -> !(state.isPrimary() && state.peerRole().equals("Primary")))
-        && !tools.succeeds("drbdadm", "adjust", drbd.name())) {
+        && !tools.succeeds(DrbdAction.ADJUST.on(drbd.name()))) {
       // The agent may have connected the replica at that moment.
-      drbd.admin("adjust");
+      drbd.admin(DrbdAction.ADJUST);
     }
   }
 
@@ -343,12 +345,12 @@ public final class StepRunner {
     if (drbd.is(state -> !state.isDiskless()) && !lvm.requireOwn(volume, replica).isOpen()) {
       StorageTools.await(() -> drbd.statistics().map(DrbdStatistics::isPeerUpToDate).orElse(true));
       if (drbd.statistics().isPresent()) {
-        drbd.admin("detach");
+        drbd.admin(DrbdAction.DETACH);
         StorageTools.await(() -> !drbd.is(state -> !state.isDiskless()));
       }
     }
     if (drbd.is(DrbdStatistics::isDiskless)) {
-      drbd.admin("attach");
+      drbd.admin(DrbdAction.ATTACH);
     }
   }
 
@@ -368,15 +370,15 @@ public final class StepRunner {
   /** This includes logical volumes that an interrupted {@code replace-disk} has left. */
   private void delete() throws IOException, InterruptedException {
     removeFiles();
-    for (Lvm.LvmRow row : lvm.logicalVolumes()) {
-      if (drbd.volume().disks().stream().anyMatch(row::isOf)) {
+    for (LvmRow row : lvm.logicalVolumes()) {
+      if (drbd.volume().disks().stream().anyMatch(disk -> Lvm.belongsTo(row, disk))) {
         lvm.remove(row);
       }
     }
   }
 
   private void discardConfiguration() throws IOException, InterruptedException {
-    if (lvm.find(replica).filter(row -> row.isOf(volume)).isPresent()) {
+    if (lvm.find(replica).filter(row -> Lvm.belongsTo(row, volume)).isPresent()) {
       lvm.requireUnused(volume, replica);
     }
     removeFiles();

@@ -5,15 +5,14 @@ import ha.agents.Tools;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.MonoClock;
+import ha.host.ToolQuery;
+import ha.host.ToolText;
 import ha.model.MonoTime;
-import ha.model.json.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Runs the storage tools. Any failure is an {@link IOException} with the tool's last output. */
 public record StorageTools(StorageHost host) {
@@ -36,6 +35,10 @@ public record StorageTools(StorageHost host) {
 
   public void run(String... arguments) throws IOException, InterruptedException {
     run(TIMEOUT, List.of(arguments));
+  }
+
+  public void run(List<String> arguments) throws IOException, InterruptedException {
+    run(TIMEOUT, arguments);
   }
 
   public void run(Duration timeout, List<String> arguments)
@@ -71,7 +74,11 @@ public record StorageTools(StorageHost host) {
   }
 
   public boolean succeeds(String... arguments) throws InterruptedException {
-    return host.run(Command.of(List.of(arguments), Tools.environment()), TIMEOUT)
+    return succeeds(List.of(arguments));
+  }
+
+  public boolean succeeds(List<String> arguments) throws InterruptedException {
+    return host.run(Command.of(arguments, Tools.environment()), TIMEOUT)
             instanceof CommandOutcome.Exited exited
         && exited.code() == 0;
   }
@@ -82,19 +89,28 @@ public record StorageTools(StorageHost host) {
 
   /** The standard output of a tool that changes nothing. */
   public String query(List<String> arguments) throws IOException, InterruptedException {
-    Command command = Command.of(arguments, Tools.environment());
-    try {
-      return output(command.forParsing(), TIMEOUT);
-    } catch (IOException e) {
-      output(command, TIMEOUT); // This time with the error output, which has the cause.
-      throw e;
-    }
+    return query(ToolQuery.text(arguments));
+  }
+
+  public <T> T query(ToolQuery<T> query) throws IOException, InterruptedException {
+    return query(TIMEOUT, query);
+  }
+
+  public <T> T query(Duration timeout, ToolQuery<T> query)
+      throws IOException, InterruptedException {
+    Command command = Command.of(query.words(), Tools.environment());
+    return query.read(outputOf(command, timeout, host.query(command, timeout)));
   }
 
   public String output(Command command, Duration timeout) throws IOException, InterruptedException {
+    return outputOf(command, timeout, host.run(command, timeout));
+  }
+
+  private static String outputOf(Command command, Duration timeout, CommandOutcome outcome)
+      throws IOException {
     List<String> arguments = command.arguments();
     String tool = String.join(" ", arguments.subList(0, Math.min(2, arguments.size())));
-    return switch (host.run(command, timeout)) {
+    return switch (outcome) {
       case CommandOutcome.Exited exited when exited.code() == 0 -> exited.output();
       case CommandOutcome.Exited exited ->
           throw new IOException(
@@ -125,19 +141,10 @@ public record StorageTools(StorageHost host) {
     }
   }
 
-  /** The first group of each match. */
-  static Stream<String> found(Pattern pattern, String output) {
-    return pattern.matcher(output).results().map(match -> match.group(1));
-  }
-
-  static long sum(Pattern number, String output) {
-    return found(number, output).mapToLong(Long::parseLong).sum();
-  }
-
   /** Reads a tool's JSON. Some tools print notes before it. */
   static <T> T json(String output, Class<T> type) throws IOException {
     try {
-      return Json.read(output.substring(Math.max(0, output.indexOf('{'))), type);
+      return ToolText.json(output, type);
     } catch (IllegalArgumentException e) {
       throw new IOException("a storage tool printed unexpected output: " + e.getMessage(), e);
     }

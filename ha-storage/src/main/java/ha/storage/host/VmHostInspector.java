@@ -4,6 +4,10 @@ import ha.api.job.VmHost;
 import ha.api.job.VmHost.HypervisorFacts;
 import ha.api.job.VmHost.InspectedImage;
 import ha.api.job.VmHost.VmQuery;
+import ha.host.libvirt.LibvirtDriver;
+import ha.host.xen.Domain;
+import ha.host.xen.XenDriver;
+import ha.host.xen.XenInfo;
 import ha.model.NodeName;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
@@ -17,18 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** Inspects a node's hypervisor, bridges and files for a new VM. It changes nothing. */
 record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
   private static final String LIBVIRT = "libvirt-daemon-system";
-  private static final Pattern TOTAL_MIB = Pattern.compile("(?m)^total_memory *: *(\\d{1,12})");
-  private static final Pattern FREE_MIB = Pattern.compile("(?m)^free_memory *: *(\\d{1,12})");
-
-  /** The rows of {@code xl list}, except that of dom0. */
-  private static final Pattern DOMAIN_NAME = Pattern.compile("(?m)^(\\S+) +[1-9]\\d* ");
-
-  private static final Pattern DOMAIN_MIB = Pattern.compile("(?m)^\\S+ +[1-9]\\d* +(\\d{1,12}) ");
 
   VmHost inspect() throws IOException, InterruptedException {
     boolean dom0 = tools.host().read("/proc/xen/capabilities").orElse("").contains("control_d");
@@ -87,7 +83,7 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
       throws InterruptedException {
     StorageHost host = tools.host();
     List<String> missing = new ArrayList<>();
-    if (type != HypervisorType.XEN && !host.hasProgram("virsh")) {
+    if (type != HypervisorType.XEN && !host.hasProgram(LibvirtDriver.PROGRAM)) {
       missing.addAll(List.of(LIBVIRT, "qemu-system-x86"));
     }
     if (type == HypervisorType.XEN
@@ -105,15 +101,16 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
   }
 
   private HypervisorFacts xen() throws IOException, InterruptedException {
-    String info = tools.query("xl", "info");
-    String list = tools.query("xl", "list");
+    XenInfo info = tools.query(XenDriver.XL.info());
+    List<Domain> guests =
+        tools.query(XenDriver.XL.domains()).stream().filter(domain -> domain.id() != 0).toList();
     return new HypervisorFacts(
-        StorageTools.found(DOMAIN_NAME, list).toList(),
+        guests.stream().map(Domain::name).toList(),
         "",
         List.of(),
-        StorageTools.sum(TOTAL_MIB, info) << 20,
-        StorageTools.sum(FREE_MIB, info) << 20,
-        StorageTools.sum(DOMAIN_MIB, list) << 20);
+        info.totalMib().orElse(0L) << 20,
+        info.freeMib().orElse(0L) << 20,
+        guests.stream().mapToLong(Domain::memoryMib).sum() << 20);
   }
 
   private List<String> bridges() throws IOException, InterruptedException {

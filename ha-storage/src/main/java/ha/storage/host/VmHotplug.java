@@ -1,11 +1,13 @@
 package ha.storage.host;
 
+import ha.host.HypervisorDriver;
+import ha.host.libvirt.LibvirtDriver;
+import ha.host.xen.XenDriver;
 import ha.model.key.Spelling;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
-import ha.vm.CdDrive;
 import ha.vm.RunningVm;
 import ha.vm.VmRenderer;
 import java.io.IOException;
@@ -13,14 +15,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Makes the disks, networks and CD of a guest on this node match its record. Every call can be
  * repeated. A device that is not in the record is left alone, and no removal is forced.
  */
 record VmHotplug(StorageTools tools, VmRecord vm) {
-  private static final String CONNECT = "--connect=qemu:///system";
 
   /**
    * Does nothing if the VM does not run here.
@@ -71,16 +71,10 @@ record VmHotplug(StorageTools tools, VmRecord vm) {
       return Optional.of(
           "the running guest has no CD drive; to add one, run: hactl restart " + vm.name());
     }
-    CdDrive drive = new CdDrive(vm);
+
     String reason = "the guest has not opened the tray";
     try {
-      if (!isXen()) {
-        virsh(drive.definition(), "update-device", "--force");
-      } else if (vm.spec().iso().isPresent()) {
-        tools.run("xl", "cd-insert", vm.name().value(), drive.address(), vm.spec().iso().get());
-      } else {
-        tools.run("xl", "cd-eject", vm.name().value(), drive.address());
-      }
+      tools.run(driver().changeCd(vm));
     } catch (IOException e) {
       reason = String.valueOf(e.getMessage());
     }
@@ -100,61 +94,24 @@ record VmHotplug(StorageTools tools, VmRecord vm) {
   private void change(VmDevice device, Optional<String> current)
       throws IOException, InterruptedException {
     if (current.isEmpty()) {
-      attach(device);
+      tools.run(driver().attach(vm, device));
     } else if (device.type() == DeviceType.DISK && !current.get().equals(device.source())) {
       // This may be the overlay of a backup, which has the newest data.
       throw new IOException("the guest uses " + current.get() + " as " + device.address());
-    } else if (isXen()) {
-      tools.run(
-          "xl",
-          device.type() == DeviceType.DISK ? "block-detach" : "network-detach",
-          vm.name().value(),
-          device.address());
-      if (!device.detached()) {
-        attach(device);
+    } else if (device.detached()) {
+      tools.run(driver().detach(vm, device));
+    } else {
+      for (List<String> command : driver().update(vm, device)) {
+        tools.run(command);
       }
-    } else {
-      virsh(text(device), device.detached() ? "detach-device" : "update-device");
     }
-  }
-
-  private void attach(VmDevice device) throws IOException, InterruptedException {
-    if (!isXen()) {
-      virsh(text(device), "attach-device");
-    } else if (device.type() == DeviceType.DISK) {
-      tools.run("xl", "block-attach", vm.name().value(), text(device));
-    } else {
-      // Unlike a configuration file, this command takes one setting per argument.
-      tools.run(
-          Stream.concat(
-                  Stream.of("xl", "network-attach", vm.name().value()),
-                  Stream.of(text(device).split(",")))
-              .toArray(String[]::new));
-    }
-  }
-
-  private void virsh(String xml, String... command) throws IOException, InterruptedException {
-    tools.run(
-        Stream.of(
-                List.of("sh", "-c", "printf %s \"$0\" | \"$@\"", xml, "virsh", CONNECT, "--quiet"),
-                List.of(command),
-                List.of(vm.uuid(), "/dev/stdin", "--live"))
-            .flatMap(List::stream)
-            .toArray(String[]::new));
   }
 
   private Optional<RunningVm> running() throws IOException, InterruptedException {
-    String domains =
-        isXen()
-            ? tools.query("xl", "list", "-v")
-            : tools.query("virsh", CONNECT, "--quiet", "list", "--uuid");
-    if (!domains.contains(vm.uuid())) {
+    if (!tools.query(driver().isActive(vm))) {
       return Optional.empty();
     }
-    String output =
-        isXen()
-            ? tools.query("xl", "list", "--long", vm.name().value())
-            : tools.query("virsh", CONNECT, "--quiet", "dumpxml", vm.uuid());
+    String output = tools.query(driver().describe(vm));
     return Optional.of(
         VmRenderer.of(vm.hypervisor())
             .observe(output)
@@ -162,11 +119,7 @@ record VmHotplug(StorageTools tools, VmRecord vm) {
                 new IOException("the hypervisor's description of '" + vm.name() + "' is invalid")));
   }
 
-  private String text(VmDevice device) {
-    return VmRenderer.of(vm.hypervisor()).device(vm, device);
-  }
-
-  private boolean isXen() {
-    return vm.hypervisor() == HypervisorType.XEN;
+  private HypervisorDriver driver() {
+    return vm.hypervisor() == HypervisorType.XEN ? XenDriver.XL : LibvirtDriver.SYSTEM;
   }
 }

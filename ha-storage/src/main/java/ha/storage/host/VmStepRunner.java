@@ -1,6 +1,7 @@
 package ha.storage.host;
 
 import ha.agents.guest.StartCheck;
+import ha.host.libvirt.LibvirtDriver;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobResult;
@@ -20,7 +21,6 @@ import java.util.Optional;
 
 /** Runs the steps that involve a node's hypervisor but no replica. */
 record VmStepRunner(StorageTools tools, VmTarget target) {
-  private static final String CONNECT = "--connect=qemu:///system";
 
   /** Why this node could not start the VM. The job may still have to write the seed. */
   static Optional<String> obstacle(StorageHost host, VmRecord vm) throws InterruptedException {
@@ -69,11 +69,8 @@ record VmStepRunner(StorageTools tools, VmTarget target) {
   /** libvirt must not start the VM at the next boot. */
   private void undefine() throws IOException, InterruptedException {
     String name = target.name().value();
-    if (tools
-        .query("virsh", CONNECT, "list", "--all", "--persistent", "--name")
-        .lines()
-        .anyMatch(name::equals)) {
-      tools.run("virsh", CONNECT, "undefine", "--keep-nvram", "--domain=" + name);
+    if (tools.query(LibvirtDriver.SYSTEM.persistentNames()).contains(name)) {
+      tools.run(LibvirtDriver.SYSTEM.undefine(name));
     }
   }
 

@@ -1,10 +1,12 @@
 package ha.storage.host;
 
-import ha.agents.drbd.DrbdStatistics;
+import ha.host.drbd.DrbdDriver;
+import ha.host.drbd.DrbdStatistics;
+import ha.host.lvm.ExtentRange;
+import ha.host.lvm.LvmDriver;
 import ha.model.volume.ManagedVolume;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,9 +38,9 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
     long missing = volume.backingBytes() - backingBytes();
     if (lvm.find(space)
         .filter(row ->
-            row.isOf(volume)
-                && row.number("lv_size") == missing
-                && row.tags("lv_tags").contains(ZEROED_TAG))
+            Lvm.belongsTo(row, volume)
+                && row.bytes() == missing
+                && row.volumeTags().contains(ZEROED_TAG))
         .isPresent()) {
       return;
     }
@@ -46,18 +48,17 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
     if (missing > 0) {
       lvm.createLogicalVolume(volume, space, missing, preferredDisks(missing));
       lvm.zero(volume, space, progress);
-      lvm.run("lvchange", "--addtag", ZEROED_TAG, Lvm.name(space));
+      lvm.run(LvmDriver.addTag(Lvm.name(space), ZEROED_TAG));
     }
   }
 
   /** The replica stays on its disks if they have enough space. */
   private List<String> preferredDisks(long bytes) throws IOException, InterruptedException {
-    List<String> disks =
-        lvm.extents(replica).stream().map(Lvm.ExtentRange::disk).distinct().toList();
+    List<String> disks = lvm.extents(replica).stream().map(ExtentRange::disk).distinct().toList();
     long free =
         lvm.physicalVolumes().stream()
-            .filter(row -> disks.contains(row.text("pv_name")))
-            .mapToLong(row -> row.number("pv_free"))
+            .filter(row -> disks.contains(row.disk()))
+            .mapToLong(row -> row.diskFreeBytes())
             .sum();
     return free >= bytes ? disks : List.of();
   }
@@ -90,7 +91,7 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
   private void limitSize() throws IOException, InterruptedException {
     resize(
         state -> drbd.isCurrent(state) && hasPrimary(state),
-        state -> List.of("--size=" + state.sizeKib() + "K"));
+        state -> DrbdDriver.resizeTo(drbd.target(), drbd.volume().isSingle(), state.sizeKib()));
     // That has also saved the size of the logical volume. 'drbdadm check-resize' would remove the
     // limit.
     drbd.tools().run("sync", "-f", "/var/lib/drbd");
@@ -116,7 +117,9 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
       resize(
           state -> state.isConnected() ? state.isInSync() && hasPrimary(state) : zeroed,
           // DRBD refuses this option while it waits for the peer.
-          state -> zeroed && state.isConnected() ? List.of("--assume-clean") : List.of());
+          state ->
+              DrbdDriver.grow(
+                  drbd.target(), drbd.volume().isSingle(), zeroed && state.isConnected()));
       // The command succeeds even if the peer's disk is too small, so the size is read back.
       drbd.awaitPeer(
           "DRBD did not grow the device; compare the sizes of the logical volumes on both nodes",
@@ -127,7 +130,7 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
 
   /** Retries once, because the state can change between the query and the command. */
   private void resize(
-      Predicate<DrbdStatistics> ready, Function<DrbdStatistics, List<String>> options)
+      Predicate<DrbdStatistics> ready, Function<DrbdStatistics, List<String>> command)
       throws IOException, InterruptedException {
     StorageTools.Check attempt =
         () -> {
@@ -142,13 +145,7 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
           if (state.filter(now -> !now.isDiskless() && ready.test(now)).isEmpty()) {
             return false;
           }
-          // drbdadm accepts the options of this command only after "--".
-          List<String> command = new ArrayList<>(List.of("drbdadm", "--", "resize", drbd.target()));
-          command.addAll(2, options.apply(state.get()));
-          if (drbd.volume().isSingle()) {
-            command.add(2, "--assume-peer-has-space");
-          }
-          drbd.tools().run(command.toArray(String[]::new));
+          drbd.tools().run(command.apply(state.get()));
           return true;
         };
     try {
@@ -177,6 +174,6 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
   }
 
   private long backingBytes() throws IOException, InterruptedException {
-    return lvm.requireOwn(drbd.disk(), replica).number("lv_size");
+    return lvm.requireOwn(drbd.disk(), replica).bytes();
   }
 }

@@ -9,6 +9,8 @@ import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.StorageTarget;
+import ha.host.drbd.DrbdDriver;
+import ha.host.lvm.LvmDriver;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.definition.AttributeSet;
@@ -30,9 +32,9 @@ import java.util.Optional;
 record Preflight(JobContext context, JobSubmission submission) {
   private static final List<String> ALWAYS_NEEDED =
       List.of(
-          "lvm",
-          "drbdadm",
-          "drbdmeta",
+          LvmDriver.PROGRAM,
+          DrbdDriver.ADMIN,
+          DrbdDriver.META,
           "blkdiscard",
           HostInventory.DRBD_MODULE,
           DrbdConfigFile.HANDLER);

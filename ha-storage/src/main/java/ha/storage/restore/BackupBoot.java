@@ -2,6 +2,8 @@ package ha.storage.restore;
 
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
+import ha.agents.vm.HostQueries;
+import ha.host.libvirt.LibvirtDriver;
 import ha.model.Durations;
 import ha.model.Sizes;
 import ha.model.backup.BackupManifest;
@@ -24,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** Boots the backup of a VM with {@code boot-test.sh}. It needs no space for the disks. */
 record BackupBoot(StorageHost host, Restic restic, BackupManifest manifest) {
@@ -91,29 +92,13 @@ record BackupBoot(StorageHost host, Restic restic, BackupManifest manifest) {
   /** A guest that has just started has not used its memory yet, but may at any time. */
   private long freeBytes() throws IOException, InterruptedException {
     String memory = host.read("/proc/meminfo").orElse("");
-    String guests =
-        host.hasProgram("virsh")
-            ? new StorageTools(host)
-                .query(
-                    "virsh",
-                    "--connect=qemu:///system",
-                    "domstats",
-                    "--balloon",
-                    "--list-active",
-                    "--nowait")
-            : "";
+    long guests =
+        host.hasProgram(LibvirtDriver.PROGRAM)
+            ? new StorageTools(host).query(LibvirtDriver.SYSTEM.assignedMemoryBytes())
+            : 0;
     return Math.min(
-        bytes("MemAvailable:", memory),
-        bytes("MemTotal:", memory) - bytes("balloon.maximum=", guests));
-  }
-
-  /** The sum of all values in KiB that have this label. */
-  private static long bytes(String label, String text) {
-    return Pattern.compile(Pattern.quote(label) + " *(\\d{1,15})")
-        .matcher(text)
-        .results()
-        .mapToLong(match -> Long.parseLong(match.group(1)) << 10)
-        .sum();
+        HostQueries.number(memory, "MemAvailable") << 10,
+        (HostQueries.number(memory, "MemTotal") << 10) - guests);
   }
 
   private Command command(VmRecord vm, Path mountPoint, Duration timeout)

@@ -1,6 +1,7 @@
 package ha.storage.snapshot;
 
 import ha.agents.command.MonoClock;
+import ha.host.HypervisorDriver.ListedGuest;
 import ha.model.MonoTime;
 import ha.model.ResourceId;
 import ha.model.job.SnapshotFindings.GuestThawed;
@@ -10,7 +11,6 @@ import ha.model.vm.VmRecord;
 import ha.model.volume.VolumeSnapshot.SnapshotConsistency;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
-import ha.storage.snapshot.GuestControl.ListedGuest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

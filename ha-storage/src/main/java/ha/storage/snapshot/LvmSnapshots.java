@@ -1,5 +1,7 @@
 package ha.storage.snapshot;
 
+import ha.host.lvm.LvmDriver;
+import ha.host.lvm.LvmRow;
 import ha.model.NodeName;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.SnapshotSpec;
@@ -11,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The LVM commands for snapshots. A snapshot is never merged into its origin: that would also
- * restore DRBD's metadata, and leave two different replicas that both claim to be up to date.
+ * Manages the LVM snapshots of replicas. A snapshot is never merged into its origin: that would
+ * also restore DRBD's metadata, and leave two different replicas that both claim to be up to date.
  */
 record LvmSnapshots(StorageTools tools) {
   private static final String ID_TAG = "ha.snapshot=";
@@ -29,10 +31,10 @@ record LvmSnapshots(StorageTools tools) {
           .formatted(SnapshotSpec.INFIX);
 
   /** A logical volume, which need not be a snapshot. */
-  record ListedVolume(Lvm.LvmRow row) {
+  record ListedVolume(LvmRow row) {
     /** Present only for a snapshot that the cluster has created. */
     Optional<String> snapshotId() {
-      return tag(ID_TAG).filter(_ -> !row.text("origin").isEmpty());
+      return tag(ID_TAG).filter(_ -> !row.origin().isEmpty());
     }
 
     boolean isSnapshotOf(ManagedVolume volume) {
@@ -45,22 +47,15 @@ record LvmSnapshots(StorageTools tools) {
 
     /** True after an overflow or an I/O error. The origin is not affected. */
     boolean isInvalid() {
-      return row.text("lv_attr").matches("....[IS].*");
-    }
-
-    long usedBytes() {
-      String percent = row.text("data_percent");
-      return percent.matches("[0-9]{1,3}\\.[0-9]+")
-          ? (long) (row.number("lv_size") * Double.parseDouble(percent) / 100)
-          : 0;
+      return row.isInvalidSnapshot();
     }
 
     private String origin() {
-      return row.text("vg_name") + "/" + row.text("origin");
+      return row.group() + "/" + row.origin();
     }
 
     private Optional<String> tag(String prefix) {
-      return row.tags("lv_tags").stream()
+      return row.volumeTags().stream()
           .filter(tag -> tag.startsWith(prefix))
           .map(tag -> tag.substring(prefix.length()))
           .findFirst();
@@ -68,10 +63,7 @@ record LvmSnapshots(StorageTools tools) {
   }
 
   List<ListedVolume> list() throws IOException, InterruptedException {
-    String columns =
-        "vg_name,lv_name,lv_size,lv_tags,lv_attr,origin,origin_size,data_percent,vg_free,"
-            + "vg_extent_size";
-    return lvm().report("lvs", columns).stream().map(ListedVolume::new).toList();
+    return tools.query(LvmDriver.snapshotUsage()).stream().map(ListedVolume::new).toList();
   }
 
   /** Does everything that need not happen while the guest is frozen. */
@@ -91,15 +83,12 @@ record LvmSnapshots(StorageTools tools) {
     ManagedVolume.Backing origin = disk.on(self).orElseThrow();
     change(
         Lvm.name(origin),
-        "lvcreate",
-        "--snapshot",
-        "--permission=r",
-        "--chunksize=" + DiskOverwrite.CHUNK_BYTES + "b",
-        "--size=" + Math.ceilDiv(SnapshotSpec.reserveBytes(disk.backingBytes()), 1 << 20) + "m",
-        "--name=" + spec.of(origin).logicalVolume(),
-        "--addtag=" + ID_TAG + spec.id(),
-        "--addtag=" + VOLUME_TAG + volume.id(),
-        Lvm.name(origin));
+        LvmDriver.createSnapshot(
+            Lvm.name(origin),
+            spec.of(origin).logicalVolume(),
+            SnapshotSpec.reserveBytes(disk.backingBytes()),
+            DiskOverwrite.CHUNK_BYTES,
+            List.of(ID_TAG + spec.id(), VOLUME_TAG + volume.id())));
   }
 
   /** The disks' write caches may still have LVM's metadata, and data that the snapshot includes. */
@@ -119,20 +108,20 @@ record LvmSnapshots(StorageTools tools) {
    * @throws IOException also if the volume group is full
    */
   void extendIfNeeded(ListedVolume snapshot) throws IOException, InterruptedException {
-    Lvm.LvmRow row = snapshot.row();
-    long size = row.number("lv_size");
-    long reserve = SnapshotSpec.reserveBytes(row.number("origin_size"));
-    long missing = SnapshotSpec.maxBytes(row.number("origin_size")) - size;
-    if (missing <= 0 || size - snapshot.usedBytes() >= reserve / 2) {
+    LvmRow row = snapshot.row();
+    long size = row.bytes();
+    long reserve = SnapshotSpec.reserveBytes(row.originBytes());
+    long missing = SnapshotSpec.maxBytes(row.originBytes()) - size;
+    if (missing <= 0 || size - row.snapshotUsedBytes() >= reserve / 2) {
       return;
     }
-    long extent = Math.max(1, row.number("vg_extent_size"));
+    long extent = Math.max(1, row.extentBytes());
     long extents =
-        Math.min(Math.ceilDiv(Math.min(reserve, missing), extent), row.number("vg_free") / extent);
+        Math.min(Math.ceilDiv(Math.min(reserve, missing), extent), row.groupFreeBytes() / extent);
     if (extents == 0) {
-      throw new IOException("the volume group '" + row.text("vg_name") + "' is full");
+      throw new IOException("the volume group '" + row.group() + "' is full");
     }
-    change(snapshot.origin(), "lvextend", "--extents=+" + extents, row.name());
+    change(snapshot.origin(), LvmDriver.extendBy(row.name(), extents));
   }
 
   void delete(String id) throws IOException, InterruptedException {
@@ -144,18 +133,18 @@ record LvmSnapshots(StorageTools tools) {
   }
 
   void delete(ListedVolume snapshot) throws IOException, InterruptedException {
-    change(snapshot.origin(), "lvremove", "--yes", snapshot.row().name());
-    lvm().flush(snapshot.row().text("vg_name"));
+    change(snapshot.origin(), LvmDriver.remove(snapshot.row().name()));
+    lvm().flush(snapshot.row().group());
   }
 
   /** LVM suspends the origin briefly. A command that fails or is killed can leave it suspended. */
-  private void change(String origin, String command, String... arguments)
+  private void change(String origin, List<String> command)
       throws IOException, InterruptedException {
     String note = GuestHold.DIRECTORY + "/" + origin.replace('/', '=') + NOTE;
     tools.host().write(note, origin);
     StorageTools.runToCompletion(() -> {
       try {
-        lvm().remap(command, arguments);
+        lvm().remap(command);
       } catch (IOException e) {
         try {
           resume(origin, note);
@@ -180,7 +169,7 @@ record LvmSnapshots(StorageTools tools) {
   }
 
   private void resume(String origin, String note) throws IOException, InterruptedException {
-    lvm().remap("lvchange", "--refresh", origin);
+    lvm().remap(LvmDriver.refresh(origin));
     tools.host().delete(note);
   }
 

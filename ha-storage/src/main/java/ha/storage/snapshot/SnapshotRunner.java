@@ -1,8 +1,9 @@
 package ha.storage.snapshot;
 
 import ha.agents.command.MonoClock;
-import ha.agents.drbd.DrbdStatistics;
 import ha.agents.libvirt.TpmState;
+import ha.host.drbd.DrbdDriver;
+import ha.host.drbd.DrbdStatistics;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
@@ -33,16 +34,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Runs this node's part of a step for a snapshot. The guest is paused instead of DRBD, because
  * {@code drbdadm resume-io} would also end a suspension that waits for fencing.
  */
 public final class SnapshotRunner {
-  private static final Pattern GENERATION = Pattern.compile("[0-9A-Fa-f]{16}");
+
   private static final Duration MAX_DRAIN = Duration.ofSeconds(15);
 
   private final NodeName self;
@@ -242,11 +240,7 @@ public final class SnapshotRunner {
     if (!state.disk().equals("UpToDate")) {
       return "";
     }
-    return GENERATION
-        .matcher(tools.query("drbdadm", "get-gi", volume.name() + "/0"))
-        .results()
-        .map(MatchResult::group)
-        .collect(Collectors.joining(":"));
+    return String.join(":", tools.query(DrbdDriver.generationUuids(volume.name() + "/0")));
   }
 
   private boolean hasSeveralDisks() {

@@ -17,10 +17,11 @@ final class CpuModelCheckTest implements StorageHost {
   private static final String ICE_LAKE = "Icelake-Server-noTSX";
   private static final String CAPABILITIES =
 """
-<machine>pc-q35-7.2</machine>
+<domainCapabilities><machine>pc-q35-7.2</machine><cpu><mode name='custom'>
 <model usable='yes' vendor='Intel'>Westmere</model>
 <model usable='yes' vendor='Intel'>Icelake-Server-noTSX</model>
 <model usable='no' vendor='AMD'>EPYC</model>
+      </mode></cpu></domainCapabilities>
 """;
 
   private final List<String> accepted = new ArrayList<>();
@@ -48,6 +49,10 @@ final class CpuModelCheckTest implements StorageHost {
   @Override
   public CommandOutcome run(Command command, Duration timeout) {
     List<String> words = command.arguments();
+    if (words.getLast().startsWith("'capabilities'")) {
+      return new CommandOutcome.Exited(
+          0, "<capabilities/>\n=end-of-query==end-of-query=", Duration.ZERO);
+    }
     if (!words.contains("hypervisor-cpu-compare")) {
       return new CommandOutcome.Exited(
           0, words.contains("domcapabilities") ? CAPABILITIES : "", Duration.ZERO);

@@ -54,6 +54,7 @@ final class GuestInspectorTest implements StorageHost {
   private static final String XL_LIST =
       """
       Name                                        ID   Mem VCPUs\tState\tTime(s)
+      Domain-0                                     0  1024     2     r-----      99.0
       mail                                         3   512     2     -b----      12.5
       """;
   private static final String ARP =

@@ -222,7 +222,8 @@ final class ImageToolsTest {
         disk.formatted("qcow2", "/dev/drbd1", "")
             + disk.formatted("raw", "/dev/drbd2", "")
             + disk.formatted("raw", "/dev/drbd3", "<encryption format='luks'/>");
-    assertThat(LibvirtTools.plainDisks(xml)).containsExactly("/dev/drbd2");
+    assertThat(LibvirtTools.plainDisks("<domain><devices>" + xml + "</devices></domain>"))
+        .containsExactly("/dev/drbd2");
   }
 
   private InspectedImage created(ImageFormat format, String options) throws Exception {

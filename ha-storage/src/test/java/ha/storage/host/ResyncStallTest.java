@@ -3,7 +3,7 @@ package ha.storage.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.command.MonoClock;
-import ha.agents.drbd.DrbdStatistics;
+import ha.host.drbd.DrbdStatistics;
 import ha.model.MonoTime;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -130,7 +130,8 @@ final class VmHotplugTest implements StorageHost {
   public CommandOutcome run(Command command, Duration timeout) {
     List<String> words = command.arguments();
     if (words.contains("-v")) {
-      return exit(0, runs ? "shop 7 2048 2 -b---- 1.0 " + OLD.uuid() + " - -\n" : "");
+      String dom0 = "Name ID Mem VCPUs State Time(s)\nDomain-0 0 2048 2 r----- 9.0\n";
+      return exit(0, dom0 + (runs ? "shop 7 2048 2 -b---- 1.0 " + OLD.uuid() + " - -\n" : ""));
     } else if (words.contains("--long")) {
       Map<String, Object> config =
           Map.of(

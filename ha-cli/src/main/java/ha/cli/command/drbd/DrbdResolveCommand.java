@@ -14,6 +14,7 @@ import ha.cli.command.support.RequestOptions;
 import ha.cli.command.support.RequestRunner;
 import ha.cli.text.Line;
 import ha.cli.text.Tone;
+import ha.host.drbd.DrbdAction;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord.OverrideFact;
@@ -91,8 +92,8 @@ public final class DrbdResolveCommand implements Callable<Integer> {
             "The data of " + keep + " will overwrite these changes (" + reason + ")."),
         "Discard the changes on " + here + "?");
     Drbdadm drbdadm = new Drbdadm(context);
-    drbdadm.run("disconnect", own.device());
-    demand("connect", drbdadm.run("connect", "--discard-my-data", own.device()));
+    drbdadm.run(DrbdAction.DISCONNECT, own.device());
+    demand("connect", drbdadm.run(DrbdAction.CONNECT_AND_DISCARD_DATA, own.device()));
     context.print(
         context
             .page()
@@ -149,7 +150,7 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     if (outdated) {
       // Force is needed because DRBD considers this replica older. Do not demote it afterward: the
       // cluster now wants it promoted, and may already have mounted it.
-      demand("primary", drbdadm.run("primary", "--force", device));
+      demand("primary", drbdadm.run(DrbdAction.FORCE_PRIMARY, device));
     }
     context.print(
         context
@@ -182,7 +183,7 @@ public final class DrbdResolveCommand implements Callable<Integer> {
   /** Connects only if this side is StandAlone. Otherwise the command on the peer does it. */
   private static void connect(Drbdadm drbdadm, String device) throws InterruptedException {
     if (hasGivenUp(drbdadm, device)) {
-      int code = drbdadm.run("connect", device);
+      int code = drbdadm.run(DrbdAction.CONNECT, device);
       if (hasGivenUp(drbdadm, device)) {
         demand("connect", code);
       }

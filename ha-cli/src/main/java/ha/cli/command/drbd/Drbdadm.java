@@ -4,22 +4,22 @@ import ha.api.ApiError.Kind;
 import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
+import ha.host.ToolQuery;
+import ha.host.ToolText;
+import ha.host.drbd.DrbdAction;
+import ha.host.drbd.DrbdDriver;
 import ha.model.NodeName;
 import ha.model.message.Fix;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /** DRBD's tool {@code drbdadm}, on this node. */
 final class Drbdadm {
-  /** The states of an established connection. DRBD 8.4 has more of them than DRBD 9. */
-  private static final Pattern CONNECTED =
-      Pattern.compile("Connected|.*Sync.*|WFBitMap.|Verify.|Ahead|Behind");
 
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
 
@@ -30,9 +30,9 @@ final class Drbdadm {
   }
 
   /** Runs a command with inherited output, and returns its exit code. */
-  int run(String... arguments) throws InterruptedException {
+  int run(DrbdAction action, String resource) throws InterruptedException {
     try {
-      return tool(List.of("env"), arguments).inheritIO().start().waitFor();
+      return tool(List.of("env"), action.on(resource)).inheritIO().start().waitFor();
     } catch (IOException e) {
       throw new CommandFailure(
           Kind.REFUSED,
@@ -48,37 +48,35 @@ final class Drbdadm {
    * @param which a resource, or {@code RESOURCE:PEER} for one connection of DRBD 9
    */
   List<String> connections(String which) {
-    return query("cstate", which);
+    return query(DrbdDriver.connectionStates(which)).orElse(List.of());
   }
 
   /** True if the resource is known to be Secondary, and no Primary is reported. */
   boolean isSecondary(String resource) {
-    String roles = String.join(" ", query("role", resource));
-    return roles.startsWith("Secondary") && !roles.contains("Primary");
+    return query(DrbdDriver.hasNoPrimary(resource)).orElse(false);
   }
 
   /**
    * Empty after a timeout. DRBD's suspended I/O can block drbdsetup in the kernel, where no signal
    * ends it, so this never waits for the end of the output.
    */
-  private List<String> query(String... arguments) {
+  private <T> Optional<T> query(ToolQuery<T> query) {
     ProcessBuilder tool =
-        tool(List.of("timeout", Long.toString(QUERY_TIMEOUT.toSeconds())), arguments)
+        tool(List.of("timeout", Long.toString(QUERY_TIMEOUT.toSeconds())), query.words())
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     try {
       Process process = tool.start();
       if (!process.waitFor(QUERY_TIMEOUT)) {
-        return List.of();
+        return Optional.empty();
       }
       InputStream output = process.getInputStream();
-      return new String(output.readNBytes(output.available()), StandardCharsets.US_ASCII)
-          .lines()
-          .toList();
+      return query.tryRead(
+          new String(output.readNBytes(output.available()), StandardCharsets.US_ASCII));
     } catch (IOException e) {
-      return List.of();
+      return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return List.of();
+      return Optional.empty();
     }
   }
 
@@ -89,15 +87,12 @@ final class Drbdadm {
       // DRBD 8.4 has one connection only, and no name for it.
       states = connections(resource);
     }
-    return !states.isEmpty() && states.stream().allMatch(s -> CONNECTED.matcher(s).matches());
+    return !states.isEmpty() && states.stream().allMatch(DrbdDriver::isEstablished);
   }
 
   /** Runs drbdadm through a wrapper program, which searches the PATH of the given environment. */
-  private ProcessBuilder tool(List<String> by, String... arguments) {
-    List<String> command = new ArrayList<>(by);
-    command.add("drbdadm");
-    command.addAll(List.of(arguments));
-    ProcessBuilder tool = new ProcessBuilder(command);
+  private ProcessBuilder tool(List<String> by, List<String> command) {
+    ProcessBuilder tool = new ProcessBuilder(ToolText.concat(by, command));
     tool.environment().putAll(environment);
     return tool;
   }

@@ -18,6 +18,8 @@ import ha.cli.command.config.ResourceEditor;
 import ha.cli.command.support.PreviewOptions;
 import ha.cli.command.support.RequestOptions;
 import ha.cli.command.vm.DiskResources.DiskResource;
+import ha.host.libvirt.LibvirtDriver;
+import ha.host.xen.XenDriver;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
@@ -49,7 +51,6 @@ import picocli.CommandLine.Parameters;
       "Its disks must be on volumes or file systems that the cluster manages."
     })
 final class AdoptVmCommand implements Callable<Integer> {
-  static final String CONNECT = "--connect=qemu:///system";
 
   private final Context context;
   private final LocalTools tools;
@@ -73,7 +74,7 @@ final class AdoptVmCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Optional<String> xenDomain = tools.output("xl", "list", "--long", name.value());
+    Optional<String> xenDomain = tools.query(XenDriver.XL.json(name.value()));
     boolean xen = xenDomain.isPresent();
     VmDefinition vm = xenDomain.map(this::xenDefinition).orElseGet(this::libvirtDefinition);
     List<String> problems = vm.problems(name.value());
@@ -208,13 +209,9 @@ final class AdoptVmCommand implements Callable<Integer> {
   /** The XML of the running domain has its real disks, machine type and CPU model. */
   private VmDefinition libvirtDefinition() {
     boolean running =
-        tools
-            .output("virsh", CONNECT, "list", "--name")
-            .orElse("")
-            .lines()
-            .anyMatch(name.value()::equals);
+        tools.query(LibvirtDriver.SYSTEM.activeNames()).orElse(List.of()).contains(name.value());
     return tools
-        .output("virsh", CONNECT, "dumpxml", "--migratable", "--security-info", name.value())
+        .query(LibvirtDriver.SYSTEM.portableXml(name.value()))
         .filter(_ -> running)
         .map(xml -> new LibvirtDefinition(xml.strip() + "\n"))
         .orElseThrow(() ->

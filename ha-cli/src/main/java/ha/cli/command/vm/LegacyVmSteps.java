@@ -16,6 +16,8 @@ import ha.cli.command.support.RequestRunner;
 import ha.cli.command.support.Verdict;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
+import ha.host.ToolQuery;
+import ha.host.libvirt.LibvirtDriver;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.ledger.OperatorOverride;
@@ -47,14 +49,11 @@ record LegacyVmSteps(
     LocalTools tools = new LocalTools(context);
     boolean persistent =
         tools
-            .output("virsh", AdoptVmCommand.CONNECT, "list", "--all", "--persistent", "--name")
-            .orElse(name.value())
-            .lines()
-            .anyMatch(name.value()::equals);
+            .query(LibvirtDriver.SYSTEM.persistentNames())
+            .map(names -> names.contains(name.value()))
+            .orElse(true);
     if (persistent
-        && tools
-            .output("virsh", AdoptVmCommand.CONNECT, "undefine", "--keep-nvram", name.value())
-            .isEmpty()) {
+        && tools.query(ToolQuery.text(LibvirtDriver.SYSTEM.undefine(name.value()))).isEmpty()) {
       context
           .err()
           .println(

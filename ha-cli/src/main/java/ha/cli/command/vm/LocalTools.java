@@ -1,6 +1,7 @@
 package ha.cli.command.vm;
 
 import ha.cli.Context;
+import ha.host.ToolQuery;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,12 +18,14 @@ record LocalTools(Context context) {
     return start(tool(command).inheritIO()).onExit().join().exitValue();
   }
 
-  /** The standard output; empty if the tool failed. */
-  Optional<String> output(String... command) {
-    Process process = start(tool(List.of(command)).redirectError(ProcessBuilder.Redirect.DISCARD));
+  /** Empty if the tool failed. */
+  <T> Optional<T> query(ToolQuery<T> query) {
+    Process process = start(tool(query.words()).redirectError(ProcessBuilder.Redirect.DISCARD));
     try (InputStream out = process.getInputStream()) {
       String text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
-      return Optional.of(text).filter(_ -> process.onExit().join().exitValue() == 0);
+      return Optional.of(text)
+          .filter(_ -> process.onExit().join().exitValue() == 0)
+          .flatMap(query::tryRead);
     } catch (IOException e) {
       return Optional.empty();
     }

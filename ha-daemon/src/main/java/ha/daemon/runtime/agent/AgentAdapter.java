@@ -5,6 +5,7 @@ import ha.agents.Agents;
 import ha.agents.AgentsCatalog;
 import ha.agents.AttributeSink;
 import ha.agents.StartForecast;
+import ha.agents.command.MonoClock;
 import ha.agents.executor.Executor;
 import ha.agents.executor.ExecutorSettings;
 import ha.agents.executor.OperationRequest;
@@ -19,6 +20,8 @@ import ha.daemon.controller.state.OrphanedResource;
 import ha.daemon.runtime.loop.Loop;
 import ha.daemon.runtime.loop.WorkThread;
 import ha.fencing.watchdog.RealTimePriority;
+import ha.host.schedule.TaskScheduler;
+import ha.host.view.HostView;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -31,6 +34,7 @@ import ha.model.snapshot.PromotionScore;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.read.AgentCatalog;
 import ha.policy.whatif.LookAhead;
+import ha.storage.host.ImageFiles;
 import ha.storage.host.LocalStorageHost;
 import ha.vm.TypedVms;
 import ha.vm.VmRenderer;
@@ -38,7 +42,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -51,6 +55,7 @@ public final class AgentAdapter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentAdapter.class);
 
   private final NodeName node;
+  private final HostView view = new HostView(MonoClock.SYSTEM);
   private final Executor executor;
 
   /** Calls the executor, whose queue scans must not delay heartbeats. */
@@ -65,9 +70,13 @@ public final class AgentAdapter implements AutoCloseable {
   private final Consumer<CoreEvent> loop;
 
   /** Platform threads: a validation reads files, and that can hang. */
-  private final ScheduledThreadPoolExecutor validating =
-      new ScheduledThreadPoolExecutor(
+  private final ThreadPoolExecutor validating =
+      new ThreadPoolExecutor(
           4,
+          4,
+          1,
+          TimeUnit.MINUTES,
+          new LinkedBlockingQueue<>(),
           Thread.ofPlatform().daemon().name("prerequisites-", 0).factory(),
           new ThreadPoolExecutor.DiscardPolicy());
 
@@ -90,7 +99,12 @@ public final class AgentAdapter implements AutoCloseable {
         settings(config)
             .with(
                 new ClusterFacts(
-                    config.node(), core::call, core::state, () -> guestDeadline, newest::get));
+                    config.node(),
+                    core::call,
+                    core::state,
+                    () -> guestDeadline,
+                    newest::get,
+                    view));
     settings
         .journal()
         .endLeftovers()
@@ -112,7 +126,11 @@ public final class AgentAdapter implements AutoCloseable {
     loop.accept(new CoreEvent.Inherited(journal.interrupted(), leftovers));
     prerequisites =
         new Prerequisites(
-            need -> validations().validate(need), vmChecks(settings, core), validating, loop);
+            need -> validations().validate(need),
+            vmChecks(settings, core),
+            validating,
+            loop,
+            TaskScheduler.shared());
     executor =
         new Executor(
             new ExecutorSettings(
@@ -127,10 +145,6 @@ public final class AgentAdapter implements AutoCloseable {
             request -> journal.beginning(request.action()));
     executor.inherit(leftovers.stream().map(OrphanedResource::resource).toList());
     executor.inherit(arrivals.expected());
-    long seconds = Prerequisites.RECHECK.toSeconds();
-    var _ =
-        validating.scheduleWithFixedDelay(
-            prerequisites::recheck, seconds, seconds, TimeUnit.SECONDS);
   }
 
   /** Where this node's agents keep their files. */
@@ -152,10 +166,14 @@ public final class AgentAdapter implements AutoCloseable {
 
   private VmChecks vmChecks(AgentSettings settings, Loop core) {
     return new VmChecks(
-        new LocalStorageHost(settings.commands(), ""),
+        new LocalStorageHost(settings.commands(), "", ImageFiles.LOCAL, view),
         settings.runDirectory().resolve("checks"),
         need -> TypedVms.of(core.state()).record(need.parameters()).map(VmRenderer::render),
         loop);
+  }
+
+  public HostView hostView() {
+    return view;
   }
 
   private Validations validations() {
@@ -255,6 +273,7 @@ public final class AgentAdapter implements AutoCloseable {
   public void close() {
     requests.finish(Duration.ZERO);
     validating.shutdownNow();
+    prerequisites.close();
     executor.close();
   }
 

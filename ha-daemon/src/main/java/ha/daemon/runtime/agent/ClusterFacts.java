@@ -14,6 +14,7 @@ import ha.api.Replica;
 import ha.api.ResourceStatus;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.host.view.HostView;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -49,7 +50,8 @@ public record ClusterFacts(
     Function<ApiCall, CompletableFuture<ApiReply>> api,
     Supplier<ClusterRecord> state,
     Supplier<Optional<MonoTime>> shutdown,
-    Supplier<Optional<Definitions>> definitions)
+    Supplier<Optional<Definitions>> definitions,
+    HostView host)
     implements ClusterView {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 

@@ -6,6 +6,8 @@ import ha.api.NodeNeeds;
 import ha.api.NodeNeeds.Need;
 import ha.daemon.api.config.ClusterMounts;
 import ha.daemon.controller.event.CoreEvent;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler;
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
@@ -27,18 +29,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports the resources that this node {@linkplain CannotRun cannot run}, so that the planner
  * prefers other nodes. Thread-safe.
  */
 final class Prerequisites {
-  private static final Logger LOG = LoggerFactory.getLogger(Prerequisites.class);
 
   /** The interval between checks of a VM, or of another resource that cannot run. */
-  static final Duration RECHECK = Duration.ofSeconds(30);
+  private static final Duration RECHECK = Duration.ofSeconds(30);
 
   /** How long the result of a probe waits for the validation. */
   private static final Duration PROBE_DELAY = Duration.ofMillis(2500);
@@ -71,8 +70,16 @@ final class Prerequisites {
   private final Map<ResourceId, String> reported = new TreeMap<>();
   private final Map<ResourceId, Primitive> defined = new HashMap<>();
   private ClusterMounts mounts = ClusterMounts.NONE;
+  private final PeriodicTask rechecks;
 
-  Prerequisites(Validator validator, VmChecks vms, Executor threads, Consumer<CoreEvent> loop) {
+  Prerequisites(
+      Validator validator,
+      VmChecks vms,
+      Executor threads,
+      Consumer<CoreEvent> loop,
+      TaskScheduler scheduler) {
+    this.rechecks =
+        scheduler.onRequest("prerequisites", TaskScheduler.Urgency.DEFERRABLE, this::recheck);
     this.vms = vms;
     this.validator = validator;
     this.threads = threads;
@@ -169,10 +176,8 @@ final class Prerequisites {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException e) {
-      // The timer would silently drop a task that throws.
-      LOG.error("Bug: cannot check the prerequisites of this node", e);
     }
+    endRechecksIfUnused();
   }
 
   /** Follows a new configuration. A changed resource is not probed again, so it is checked here. */
@@ -200,7 +205,7 @@ final class Prerequisites {
         && need.parameters().equals(AttributeSet.withoutRule(old.parameters()))
         && now.parameters().stream().allMatch(set -> set.rule().isEmpty())) {
       var parameters = new TreeMap<>(AttributeSet.withoutRule(now.parameters()));
-      needs.put(id, new Need(id, now.agent(), parameters, need.environment()));
+      remember(new Need(id, now.agent(), parameters, need.environment()));
       checkSoon(id);
     }
   }
@@ -251,6 +256,7 @@ final class Prerequisites {
             : reported.size() < MAX_REPORTS;
     if (news) {
       reported.put(id, why);
+      rechecks.repeatEvery(RECHECK);
       loop.accept(new CoreEvent.AttributeSet(CannotRun.attribute(id), Optional.of(why)));
     }
   }
@@ -263,6 +269,9 @@ final class Prerequisites {
 
   private synchronized void remember(Need need) {
     needs.put(need.resource(), need);
+    if (VmChecks.isVm(need)) {
+      rechecks.repeatEvery(RECHECK);
+    }
   }
 
   private synchronized List<Need> allVms() {
@@ -283,5 +292,15 @@ final class Prerequisites {
     return known != null
         && known.agent().equals(need.agent())
         && known.parameters().equals(need.parameters());
+  }
+
+  private synchronized void endRechecksIfUnused() {
+    if (reported.isEmpty() && allVms().isEmpty()) {
+      rechecks.stopRepeating();
+    }
+  }
+
+  void close() {
+    rechecks.cancel();
   }
 }

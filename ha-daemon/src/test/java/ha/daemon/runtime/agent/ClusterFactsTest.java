@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.agents.ClusterPicture;
 import ha.agents.ClusterView.Declaration;
 import ha.agents.ClusterView.Facts;
+import ha.agents.command.MonoClock;
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
@@ -18,6 +19,7 @@ import ha.api.ResourceStatus.Instance;
 import ha.api.ResourceStatus.State;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.host.view.HostView;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -224,6 +226,11 @@ final class ClusterFactsTest {
 
   private ClusterFacts view() {
     return new ClusterFacts(
-        ALICE, this::answer, () -> ClusterRecord.EMPTY, Optional::empty, Optional::empty);
+        ALICE,
+        this::answer,
+        () -> ClusterRecord.EMPTY,
+        Optional::empty,
+        Optional::empty,
+        new HostView(MonoClock.SYSTEM));
   }
 }

@@ -3,10 +3,12 @@ package ha.daemon.runtime.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentResult;
+import ha.agents.command.MonoClock;
 import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.api.NodeNeeds.Need;
 import ha.daemon.controller.event.CoreEvent;
+import ha.host.schedule.TaskScheduler;
 import ha.model.definition.Definitions;
 import ha.model.plan.PlannedAction.Operation;
 import ha.model.yaml.YamlReader;
@@ -35,7 +37,8 @@ class PrerequisitesTest {
           this::validate,
           new VmChecks(new SpareHost(), Path.of("/run"), _ -> Optional.empty(), this::sent),
           Runnable::run,
-          this::sent);
+          this::sent,
+          new TaskScheduler(MonoClock.SYSTEM, Runnable::run));
 
   private AgentResult validate(Need need) {
     String program = need.parameters().getOrDefault("command", "");

@@ -39,11 +39,11 @@ final class SpareHost implements CheckedHost {
             "error: XML error: Invalid value for attribute 'bus' in element 'target': 'virtoi'.",
             Duration.ZERO);
       }
-    } else if (words.contains("capabilities")) {
+    } else if (words.getLast().startsWith("'capabilities'")) {
       output =
           "<capabilities><guest><arch name='x86_64'><domain type='"
               + accelerator
-              + "'/></arch></guest></capabilities>";
+              + "'/></arch></guest></capabilities>\n=end-of-query==end-of-query=";
     } else if (words.contains("info")) {
       output =
           """

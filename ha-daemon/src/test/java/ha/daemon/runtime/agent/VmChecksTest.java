@@ -3,9 +3,11 @@ package ha.daemon.runtime.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentResult;
+import ha.agents.command.MonoClock;
 import ha.api.NodeNeeds.Need;
 import ha.daemon.api.InlineVmSamples;
 import ha.daemon.controller.event.CoreEvent;
+import ha.host.schedule.TaskScheduler;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.definition.Definitions;
@@ -36,7 +38,12 @@ final class VmChecksTest {
   private final VmChecks checks =
       new VmChecks(host, Path.of("/run"), _ -> Optional.of(InlineVmSamples.XML), this::sent);
   private final Prerequisites prerequisites =
-      new Prerequisites(_ -> AgentResult.OK, checks, Runnable::run, this::sent);
+      new Prerequisites(
+          _ -> AgentResult.OK,
+          checks,
+          Runnable::run,
+          this::sent,
+          new TaskScheduler(MonoClock.SYSTEM, Runnable::run));
 
   private void sent(CoreEvent event) {
     CoreEvent.AttributeSet set = (CoreEvent.AttributeSet) event;

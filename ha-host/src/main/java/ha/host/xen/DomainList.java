@@ -1,6 +1,7 @@
-package ha.agents.xen;
+package ha.host.xen;
 
-import ha.agents.xen.Domain.State;
+import ha.host.VmCounters;
+import ha.host.xen.Domain.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,11 +10,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what {@code xl list -v} writes: a heading, then a line for each domain, Domain-0 first. */
-final class DomainList {
+public final class DomainList {
   private static final Pattern LINE =
       Pattern.compile(
-          "(\\S.*?)\\s+(\\d{1,9})\\s+(\\d{1,18})\\s+(\\d+)"
-              + "\\s+([r-][b-][p-][s-][-rscwS?][d-])\\s+\\d+\\.\\d"
+          "(\\S.*?)\\s+(\\d{1,9})\\s+(\\d{1,18})\\s+(\\d{1,9})"
+              + "\\s+([r-][b-][p-][s-][-rscwS?][d-])\\s+(\\d{1,15})\\.(\\d)"
               + "(?:\\s+([0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}))?"
               + "(?:\\s+(\\S+).*)?\\s*");
 
@@ -37,7 +38,7 @@ final class DomainList {
   private DomainList() {}
 
   /** The domains; empty if the output is malformed or incomplete. */
-  static Optional<List<Domain>> read(String output) {
+  public static Optional<List<Domain>> read(String output) {
     List<String> lines =
         output.lines().filter(l -> !l.isBlank()).dropWhile(DomainList::isRemark).toList();
     if (lines.isEmpty() || !lines.getFirst().startsWith("Name")) {
@@ -58,7 +59,7 @@ final class DomainList {
   }
 
   /** A message suffix with the first malformed line; empty if there is none. */
-  static String strange(String output) {
+  public static String strange(String output) {
     return output
         .lines()
         .filter(l -> !l.isBlank() && !l.startsWith("Name") && !isRemark(l))
@@ -78,15 +79,23 @@ final class DomainList {
     State state = state(marks);
     // xl destroy pauses the domain and then removes its name. "dying" appears only at the end.
     boolean cleared = name.equals(Domain.NAMELESS) && state == State.PAUSED;
-    String reason = reason(matcher.group(7));
+    String reason = reason(matcher.group(9));
     return new Domain(
         name,
         Integer.parseInt(matcher.group(2)),
         Long.parseLong(matcher.group(3)),
         cleared ? State.SHUT_DOWN : state,
-        Optional.ofNullable(matcher.group(6)).map(u -> u.toLowerCase(java.util.Locale.ROOT)),
+        Optional.ofNullable(matcher.group(8)).map(u -> u.toLowerCase(java.util.Locale.ROOT)),
         reason,
-        state == State.SHUT_DOWN && reason.equals(SUSPENDED) && marks.charAt(PAUSED) == '-');
+        state == State.SHUT_DOWN && reason.equals(SUSPENDED) && marks.charAt(PAUSED) == '-',
+        new VmCounters(
+            Optional.of(Long.parseLong(matcher.group(4))),
+            Optional.of(Long.parseLong(matcher.group(6) + matcher.group(7)) * 100),
+            Optional.of(Long.parseLong(matcher.group(3)) << 20),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   /** Translates a shutdown code from Xen's {@code sched.h}. */

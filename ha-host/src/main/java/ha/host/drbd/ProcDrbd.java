@@ -1,4 +1,4 @@
-package ha.agents.drbd;
+package ha.host.drbd;
 
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +9,13 @@ import java.util.regex.Pattern;
  * events2} reports only the highest one. DRBD 9 lists no devices in this file.
  */
 public record ProcDrbd(String text) {
-  Optional<String> role(int minor) {
+  private static final Pattern VERSION_9 = Pattern.compile("(?m)^version: (9|[1-9][0-9])\\.");
+
+  public boolean isDrbd9() {
+    return VERSION_9.matcher(text).find();
+  }
+
+  public Optional<String> role(int minor) {
     return Pattern.compile("(?m)^ *" + minor + ": cs:\\S+ ro:(Primary|Secondary)/")
         .matcher(text)
         .results()

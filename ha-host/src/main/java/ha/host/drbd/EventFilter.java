@@ -1,4 +1,4 @@
-package ha.agents.drbd;
+package ha.host.drbd;
 
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.Set;
  * Selects the lines of {@code drbdsetup events2} that should trigger a monitor of one resource.
  * Ignores the frequent resynchronization progress updates.
  */
-final class EventFilter {
+public final class EventFilter {
   private static final Set<String> OBJECTS =
       Set.of("resource", "connection", "device", "peer-device");
 
@@ -31,11 +31,11 @@ final class EventFilter {
   private final String resource;
   private final Map<String, String> known = new HashMap<>();
 
-  EventFilter(String resource) {
+  public EventFilter(String resource) {
     this.resource = resource;
   }
 
-  boolean worthALook(String line) {
+  public boolean worthALook(String line) {
     List<String> words = Events2.words(line);
     if (words.size() < 2) {
       return false;

@@ -1,4 +1,4 @@
-package ha.agents.drbd;
+package ha.host.drbd;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
  * @param inUse whether the replica is connected or Primary. On a detached disk, this shows that the
  *     replica was not stopped cleanly.
  */
-record DrbdGeneration(long current, long bitmap, boolean inUse) {
+public record DrbdGeneration(long current, long bitmap, boolean inUse) {
   private static final Pattern LINE =
       Pattern.compile(
           "(\\p{XDigit}{16}):(\\p{XDigit}{16})(?::\\p{XDigit}{16}){0,2}((?::[01]){0,32})");
 
   /** Returns one element for each volume and peer. */
-  static List<DrbdGeneration> parse(String output) {
+  public static List<DrbdGeneration> parse(String output) {
     return LINE.matcher(output)
         .results()
         .map(line ->
@@ -40,12 +40,12 @@ record DrbdGeneration(long current, long bitmap, boolean inUse) {
   }
 
   /** {@code CURRENT,BITMAP}, for the replica's attribute. */
-  String text() {
+  public String text() {
     return "%016X,%016X".formatted(current, bitmap);
   }
 
   /** Combines two volumes, so that a split brain of either one is visible. */
-  DrbdGeneration plus(DrbdGeneration other) {
+  public DrbdGeneration plus(DrbdGeneration other) {
     return new DrbdGeneration(current + other.current, bitmap | other.bitmap, inUse || other.inUse);
   }
 }

@@ -1,4 +1,4 @@
-package ha.agents.xen;
+package ha.host.xen;
 
 import ha.model.system.OptionalFiles;
 import java.nio.file.Path;
@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The log of the xl process that watches a domain. It is the only record of why a domain ended. */
-final class XlLog {
+public final class XlLog {
   /** From create_domain in xl_vmcontrol.c. The reason code 0 is a power-off. */
   private static final Pattern EVENT =
       Pattern.compile(
@@ -15,7 +15,7 @@ final class XlLog {
 
   private XlLog() {}
 
-  static boolean endsWithPowerOff(Path system, String name) {
+  public static boolean endsWithPowerOff(Path system, String name) {
     return Stream.of(name, name + Domain.INCOMING)
         .map(domain -> system.resolve("var/log/xen/xl-" + domain + ".log"))
         .max(Comparator.comparingLong(file -> file.toFile().lastModified()))

@@ -1,5 +1,6 @@
-package ha.agents.xen;
+package ha.host.xen;
 
+import ha.host.VmCounters;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -12,28 +13,29 @@ import java.util.Optional;
  * @param reason the shutdown reason, such as {@code poweroff} or {@code suspend}; otherwise empty
  * @param resumable true if it is suspended and is not being destroyed
  */
-record Domain(
+public record Domain(
     String name,
     int id,
     long memoryMib,
     State state,
     Optional<String> uuid,
     String reason,
-    boolean resumable) {
+    boolean resumable,
+    VmCounters counters) {
   /**
    * The name that {@code xl list} shows for a domain without a XenStore entry. A destroy removes
    * the name first. The hypervisor keeps the domain while its memory is in use, for example by a
    * pending disk request.
    */
-  static final String NAMELESS = "(null)";
+  public static final String NAMELESS = "(null)";
 
   /** The name suffix of a domain that is still being received in a migration. */
-  static final String INCOMING = "--incoming";
+  public static final String INCOMING = "--incoming";
 
   /** The name suffix of the source domain after it has been sent. */
-  static final String SENT = "--migratedaway";
+  public static final String SENT = "--migratedaway";
 
-  enum State {
+  public enum State {
     /** Running or blocked. */
     RUNNING,
     PAUSED,
@@ -44,32 +46,32 @@ record Domain(
     DYING;
 
     /** The name for messages. */
-    String word() {
+    public String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }
 
   /** True for the temporary source or target domain of a migration. */
-  boolean isHalf() {
+  public boolean isHalf() {
     return name.endsWith(INCOMING) || name.endsWith(SENT);
   }
 
-  boolean isNameless() {
+  public boolean isNameless() {
     return name.equals(NAMELESS);
   }
 
   /** True if the guest is running or paused. */
-  boolean isAlive() {
+  public boolean isAlive() {
     return state == State.RUNNING || state == State.PAUSED;
   }
 
   /** Whether it may write to its disks. */
-  boolean mayRun() {
+  public boolean mayRun() {
     return state == State.RUNNING;
   }
 
   /** Describes the domain, such as "domain 7 'web' (UUID 50bc…), paused". */
-  String sentence() {
+  public String sentence() {
     return "domain "
         + id
         + (isNameless() ? " without a name" : " '" + name + "'")
@@ -77,5 +79,9 @@ record Domain(
         + ", "
         + state.word()
         + (reason.isEmpty() ? "" : " by " + reason);
+  }
+
+  Domain with(VmCounters all) {
+    return new Domain(name, id, memoryMib, state, uuid, reason, resumable, all);
   }
 }

@@ -1,45 +1,52 @@
 package ha.model.xml;
-import java.util.Map;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.ArrayList;
-import java.io.StringReader;
-import java.util.LinkedHashMap;
-import java.util.Optional;
-import java.util.List;
 
+import java.io.StringReader;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.MissingResourceException;
+import java.util.Optional;
 import javax.xml.namespace.QName;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
-import java.util.MissingResourceException;
 
 /** An element of an XML document. The parsers throw {@link InvalidXmlException}. */
-public final class XmlElement {
+public final class XmlTree {
   private static final int MAX_EDITABLE_DEPTH = 50;
 
   private final QName name;
   private final Map<String, String> attributes = new LinkedHashMap<>();
-  private final List<XmlElement> children = new ArrayList<>();
+  private final List<XmlTree> children = new ArrayList<>();
   private final StringBuilder text = new StringBuilder(0);
 
-  private XmlElement(QName name) { this.name = name; }
+  private XmlTree(QName name) {
+    this.name = name;
+  }
 
   /** The root element. Names have no prefixes, and a DOCTYPE is ignored. */
-  public static XmlElement parse(String xml) { return read(xml, false); }
+  public static XmlTree parse(String xml) {
+    return read(xml, false);
+  }
 
   /**
-   * The root element in a form that {@link #xml} can write again. Names include their prefixes, which need not be declared. A DOCTYPE is refused.
+   * The root element in a form that {@link #xml} can write again. Names include their prefixes,
+   * which need not be declared. A DOCTYPE is refused.
    */
-  public static XmlElement parseEditable(String xml) { return read(xml, true); }
+  public static XmlTree parseEditable(String xml) {
+    return read(xml, true);
+  }
 
-  private static XmlElement read(String xml, boolean editable) {
+  private static XmlTree read(String xml, boolean editable) {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, !editable);
-    Deque<XmlElement> open = new ArrayDeque<>(List.of(new XmlElement(new QName(""))));
+    Deque<XmlTree> open = new ArrayDeque<>(List.of(new XmlTree(new QName(""))));
     try {
       XMLStreamReader in = factory.createXMLStreamReader(new StringReader(xml.strip()));
       while (in.hasNext()) {
@@ -49,7 +56,7 @@ public final class XmlElement {
           if (editable && open.size() > MAX_EDITABLE_DEPTH) {
             throw new XMLStreamException("the elements are nested too deeply");
           }
-          XmlElement element = opened(in, editable);
+          XmlTree element = opened(in, editable);
           open.getLast().children.add(element);
           open.addLast(element);
         } else if (in.isEndElement()) {
@@ -62,42 +69,55 @@ public final class XmlElement {
     } catch (XMLStreamException e) {
       throw new InvalidXmlException(
           e.getLocation() == null ? 0 : Math.max(0, e.getLocation().getLineNumber()),
-          String.valueOf(e.getMessage()).replaceFirst("(?s)^ParseError.*?Message: ", "").replace('\n', ' '));
+          String.valueOf(e.getMessage())
+              .replaceFirst("(?s)^ParseError.*?Message: ", "")
+              .replace('\n', ' '));
     } catch (MissingResourceException e) {
       // The JDK's parser has no message for some errors in a DOCTYPE.
       throw new InvalidXmlException(0, "the DOCTYPE is malformed");
     }
   }
 
-  private static XmlElement opened(XMLStreamReader in, boolean editable) {
-    XmlElement element = new XmlElement(editable ? new QName(prefixed(in.getName())) : in.getName());
+  private static XmlTree opened(XMLStreamReader in, boolean editable) {
+    XmlTree element = new XmlTree(editable ? new QName(prefixed(in.getName())) : in.getName());
     for (int i = 0; i < in.getAttributeCount(); i++) {
       QName attribute = in.getAttributeName(i);
-      element.attributes.put(editable ? prefixed(attribute) : attribute.toString(), in.getAttributeValue(i));
+      element.attributes.put(
+          editable ? prefixed(attribute) : attribute.toString(), in.getAttributeValue(i));
     }
     return element;
   }
 
   private static String prefixed(QName name) {
-    return name.getPrefix().isEmpty() ? name.getLocalPart() : name.getPrefix() + ":" + name.getLocalPart();
+    return name.getPrefix().isEmpty()
+        ? name.getLocalPart()
+        : name.getPrefix() + ":" + name.getLocalPart();
   }
 
-  public String name() { return name.getLocalPart(); }
+  public String name() {
+    return name.getLocalPart();
+  }
 
   /** The name after its namespace in braces, if it has one. */
-  public String qualifiedName() { return name.toString(); }
+  public String qualifiedName() {
+    return name.toString();
+  }
 
   /** A change of this list changes the element. */
-  public List<XmlElement> children() { return children; }
+  public List<XmlTree> children() {
+    return children;
+  }
 
   /** The descendants at a path such as {@code devices/disk}. */
-  public List<XmlElement> all(String path) {
-    List<XmlElement> found = List.of(this);
+  public List<XmlTree> all(String path) {
+    List<XmlTree> found = List.of(this);
     for (String step : path.split("/", -1)) {
-      List<XmlElement> next = new ArrayList<>();
-      for (XmlElement parent : found) {
-        for (XmlElement child : parent.children) {
-          if (child.name().equals(step)) { next.add(child); }
+      List<XmlTree> next = new ArrayList<>();
+      for (XmlTree parent : found) {
+        for (XmlTree child : parent.children) {
+          if (child.name().equals(step)) {
+            next.add(child);
+          }
         }
       }
       found = next;
@@ -105,16 +125,22 @@ public final class XmlElement {
     return found;
   }
 
-  public Optional<XmlElement> first(String path) { return all(path).stream().findFirst(); }
+  public Optional<XmlTree> first(String path) {
+    return all(path).stream().findFirst();
+  }
 
   /** The text of the first descendant at a path, unless it is blank. */
   public Optional<String> text(String path) {
-    return first(path).map(XmlElement::text).filter(value -> !value.isEmpty());
+    return first(path).map(XmlTree::text).filter(value -> !value.isEmpty());
   }
 
-  public String text() { return text.toString().strip(); }
+  public String text() {
+    return text.toString().strip();
+  }
 
-  public Optional<String> attribute(String attribute) { return Optional.ofNullable(attributes.get(attribute)); }
+  public Optional<String> attribute(String attribute) {
+    return Optional.ofNullable(attributes.get(attribute));
+  }
 
   /** The first value of the attribute at a path, or an empty string. */
   public String attribute(String path, String attribute) {
@@ -122,14 +148,16 @@ public final class XmlElement {
   }
 
   /** A change of this map changes the element. */
-  public Map<String, String> attributes() { return attributes; }
+  public Map<String, String> attributes() {
+    return attributes;
+  }
 
   /** The values of an attribute in all descendants at a path. */
   public List<String> attributes(String path, String attribute) {
     return all(path).stream().flatMap(element -> element.attribute(attribute).stream()).toList();
   }
 
-/** Formatted like the output of libvirt. */
+  /** Formatted like the output of libvirt. */
   public String xml() {
     StringBuilder xml = new StringBuilder("<" + name());
     attributes.forEach((key, value) -> xml.append(" " + key + "='" + escaped(value) + "'"));

@@ -1,4 +1,4 @@
-package ha.agents.drbd;
+package ha.host.drbd;
 
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +32,7 @@ public record DrbdStatistics(
     String suspended,
     String resyncSuspended,
     IoCounters io) {
+  private static final Pattern COUNTER = Pattern.compile("[0-9]{1,15}");
   private static final Set<String> HEALTHY =
       Set.of(DrbdState.UP_TO_DATE, "Connected", "Established", "no");
 
@@ -41,11 +43,6 @@ public record DrbdStatistics(
    */
   public record IoCounters(
       long userPending, long diskPending, long peerPending, long diskProgress, long peerProgress) {}
-
-  /** The command whose output {@link #parse} reads. */
-  public static List<String> command(String resource) {
-    return List.of("drbdsetup", "events2", "--now", "--statistics", resource);
-  }
 
   /** Empty if the resource does not exist in the kernel. */
   public static Optional<DrbdStatistics> parse(String resource, String output) {
@@ -68,7 +65,7 @@ public record DrbdStatistics(
               words.get(1) + " " + key,
               value,
               (first, next) -> HEALTHY.contains(first) ? next : first);
-          if (value.matches("[0-9]{1,15}")) {
+          if (COUNTER.matcher(value).matches()) {
             counters.merge(key, Long.parseLong(value), Long::sum);
           }
         });
@@ -99,8 +96,12 @@ public record DrbdStatistics(
   /** The minor of each volume of the resource, by volume number. */
   public static SortedMap<Integer, Integer> minors(String resource, String output) {
     SortedMap<Integer, Integer> minors = new TreeMap<>();
-    if (Events2.read(resource, output) instanceof Drbd.Found.There(DrbdState state)) {
-      state.volumes().forEach(volume -> minors.put(volume.number(), volume.minor()));
+    try {
+      Events2.read(resource, output).stream()
+          .flatMap(state -> state.volumes().stream())
+          .forEach(volume -> minors.put(volume.number(), volume.minor()));
+    } catch (IllegalArgumentException e) {
+      // Incomplete output proves no minor.
     }
     return minors;
   }
@@ -109,7 +110,7 @@ public record DrbdStatistics(
     return Stream.of(names).mapToLong(name -> counters.getOrDefault(name, 0L)).sum();
   }
 
-  /** True if a resource in the output of {@link #command} holds its I/O back. */
+  /** True if a resource in the output of {@link DrbdDriver#statistics} holds its I/O back. */
   public static boolean isAnySuspended(String output) {
     return output
         .lines()
@@ -122,7 +123,7 @@ public record DrbdStatistics(
   }
 
   /** True if the I/O is suspended because no disk is up to date, and not also for fencing. */
-  boolean waitsOnlyForData() {
+  public boolean waitsOnlyForData() {
     return suspended.equals("no-data");
   }
 

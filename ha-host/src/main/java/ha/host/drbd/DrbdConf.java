@@ -1,4 +1,4 @@
-package ha.agents.drbd;
+package ha.host.drbd;
 
 import java.util.HashSet;
 import java.util.List;
@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
  * @param diskless the hosts without a backing disk
  * @param numbers the hosts by DRBD 9 node-id
  */
-record DrbdConf(
+public record DrbdConf(
     Set<String> hosts, boolean asksCluster, Set<String> diskless, Map<Integer, String> numbers) {
-  static final DrbdConf UNKNOWN = new DrbdConf(Set.of(), false);
+  public static final DrbdConf UNKNOWN = new DrbdConf(Set.of(), false);
 
   private static final Pattern HOSTS = Pattern.compile("(?m)^\\s*on\\s+([^{]+)\\{");
   private static final Pattern NUMBER = Pattern.compile("(?m)^\\s*node-id\\s+([0-9]{1,3})\\s*;");
@@ -29,19 +29,19 @@ record DrbdConf(
   private static final Pattern HANDLER =
       Pattern.compile("(?m)^\\s*fence-peer\\s+[^;]*had-fence-peer");
 
-  DrbdConf {
+  public DrbdConf {
     hosts = Set.copyOf(hosts);
     diskless = Set.copyOf(diskless);
     numbers = Map.copyOf(numbers);
   }
 
   /** A configuration without known diskless hosts. */
-  DrbdConf(Set<String> hosts, boolean asksCluster) {
+  public DrbdConf(Set<String> hosts, boolean asksCluster) {
     this(hosts, asksCluster, Set.of(), Map.of());
   }
 
   /** Parses {@code drbdadm dump --verbose}, which includes the settings from {@code common}. */
-  static DrbdConf read(String dump) {
+  public static DrbdConf read(String dump) {
     Set<String> hosts = new HashSet<>();
     Set<String> diskless = new HashSet<>();
     Map<Integer, String> numbers = new TreeMap<>();

@@ -1,4 +1,4 @@
-package ha.agents.drbd;
+package ha.host.drbd;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,17 +12,17 @@ import java.util.stream.Collectors;
  *     {@code no}
  * @param single whether this is the only replica of a managed volume
  */
-record DrbdState(
+public record DrbdState(
     String resource,
     String role,
     String suspended,
     List<Volume> volumes,
     List<Connection> connections,
     boolean single) {
-  static final String UP_TO_DATE = "UpToDate";
-  static final String CONSISTENT = "Consistent";
-  static final String INCONSISTENT = "Inconsistent";
-  static final String DISKLESS = "Diskless";
+  public static final String UP_TO_DATE = "UpToDate";
+  public static final String CONSISTENT = "Consistent";
+  public static final String INCONSISTENT = "Inconsistent";
+  public static final String DISKLESS = "Diskless";
   private static final String CONNECTED = "Connected";
 
   /** Shown as the disk state of an intentionally diskless replica. */
@@ -31,12 +31,12 @@ record DrbdState(
   private static final String STAND_ALONE = "StandAlone";
   private static final String PRIMARY = "Primary";
 
-  DrbdState {
+  public DrbdState {
     volumes = List.copyOf(volumes);
     connections = List.copyOf(connections);
   }
 
-  DrbdState(
+  public DrbdState(
       String resource,
       String role,
       String suspended,
@@ -46,7 +46,7 @@ record DrbdState(
   }
 
   /** Omits the placeholder for the peer. A real connection is never hidden. */
-  DrbdState asSingle() {
+  public DrbdState asSingle() {
     return isConnected()
         ? this
         : new DrbdState(resource, role, suspended, volumes, List.of(), true);
@@ -57,7 +57,7 @@ record DrbdState(
    *
    * @param client whether the volume is intentionally diskless on this node
    */
-  record Volume(int number, int minor, String disk, boolean client) {}
+  public record Volume(int number, int minor, String disk, boolean client) {}
 
   /**
    * The connection to one peer.
@@ -68,87 +68,87 @@ record DrbdState(
    * @param peerDisks the peer's disk state for each volume
    * @param client whether the peer is intentionally diskless, such as a tiebreaker
    */
-  record Connection(
+  public record Connection(
       String peer, int number, String state, String role, List<String> peerDisks, boolean client) {
-    Connection {
+    public Connection {
       peerDisks = List.copyOf(peerDisks);
     }
 
-    boolean isConnected() {
+    public boolean isConnected() {
       return state.equals(CONNECTED);
     }
 
     /** True if StandAlone, after a split brain or a manual disconnect. DRBD will not reconnect. */
-    boolean isGivenUp() {
+    public boolean isGivenUp() {
       return state.equals(STAND_ALONE);
     }
 
-    boolean isPeerPrimary() {
+    public boolean isPeerPrimary() {
       return role.equals(PRIMARY);
     }
 
-    String disks() {
+    public String disks() {
       return peerDisks.stream().distinct().collect(Collectors.joining("+"));
     }
 
-    boolean isPeerUpToDate() {
+    public boolean isPeerUpToDate() {
       return client || peerDisks.stream().allMatch(UP_TO_DATE::equals);
     }
   }
 
-  boolean isPrimary() {
+  public boolean isPrimary() {
     return role.equals(PRIMARY);
   }
 
-  boolean hasPrimaryPeer() {
+  public boolean hasPrimaryPeer() {
     return connections.stream().anyMatch(c -> c.isConnected() && c.isPeerPrimary());
   }
 
-  boolean isSuspended() {
+  public boolean isSuspended() {
     return !suspended.equals("no");
   }
 
   /** True if I/O is suspended until the peer is fenced or outdated. */
-  boolean isHeldByFencing() {
+  public boolean isHeldByFencing() {
     return suspended.contains("fencing");
   }
 
   /** True if this replica is intentionally diskless. */
-  boolean isClient() {
+  public boolean isClient() {
     return !volumes.isEmpty() && volumes.stream().allMatch(Volume::client);
   }
 
-  boolean isUpToDate() {
+  public boolean isUpToDate() {
     return !volumes.isEmpty() && volumes.stream().allMatch(v -> v.disk().equals(UP_TO_DATE));
   }
 
   /** True if every volume has consistent data, which may be old. */
-  boolean isConsistent() {
+  public boolean isConsistent() {
     return !volumes.isEmpty()
         && volumes.stream()
             .allMatch(v -> v.disk().equals(UP_TO_DATE) || v.disk().equals(CONSISTENT));
   }
 
   /** True if all replicas are connected and up to date. */
-  boolean isInSync() {
+  public boolean isInSync() {
     return (isUpToDate() || isClient())
         && isConnected()
         && connections.stream().allMatch(Connection::isPeerUpToDate);
   }
 
   /** True if all connections are established. Only a single replica needs none. */
-  boolean isConnected() {
+  public boolean isConnected() {
     return (single || !connections.isEmpty())
         && connections.stream().allMatch(Connection::isConnected);
   }
 
   /** True if any connection is StandAlone. */
-  boolean isGivenUp() {
+  public boolean isGivenUp() {
     return connections.stream().anyMatch(Connection::isGivenUp);
   }
 
   /** "UpToDate", or "0:UpToDate,1:Diskless" where volumes differ. */
-  String disks() {
+  public String disks() {
     if (volumes.isEmpty()) {
       return "none";
     }
@@ -159,7 +159,7 @@ record DrbdState(
   }
 
   /** Describes the replica's problems; empty if it is healthy. */
-  String ailments() {
+  public String ailments() {
     List<String> all = new ArrayList<>();
     if (!isUpToDate() && !isClient()) {
       all.add("disk " + disks());
@@ -184,7 +184,7 @@ record DrbdState(
   }
 
   /** One line of {@code key=value} pairs, for display and for {@code hactl drbd status}. */
-  String words() {
+  public String words() {
     String peers =
         connections.stream()
             .map(c ->

@@ -1,25 +1,32 @@
-package ha.agents.drbd;
+package ha.host.drbd;
 
 import ha.agents.command.CommandOutcome;
-import ha.agents.drbd.Drbd.Found;
-import ha.agents.drbd.DrbdState.Connection;
-import ha.agents.drbd.DrbdState.Volume;
+import ha.host.ToolText;
+import ha.host.drbd.DrbdState.Connection;
+import ha.host.drbd.DrbdState.Volume;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 
 /**
  * Parses the output of {@code drbdsetup events2 --now all}: one line for each object, then {@code
  * exists -}. Unknown objects and fields are skipped, to support newer DRBD versions.
  */
-final class Events2 {
+public final class Events2 {
   private static final String EXISTS = "exists";
   private static final String UNKNOWN = "Unknown";
   private static final String YES = "yes";
+  private static final Pattern SPACES = Pattern.compile("\\s+");
+  private static final Pattern EVENT_NUMBER = Pattern.compile("[0-9]+\\*?");
+  private static final Pattern VOLUME_NUMBER = Pattern.compile("[0-9]{1,5}");
+  private static final Pattern NAME = Pattern.compile(" name:(\\S+)");
 
   private final String resource;
   private final IntPredicate wanted;
@@ -39,19 +46,41 @@ final class Events2 {
     this.resource = resource;
   }
 
-  static Found read(String resource, String output) {
+  /**
+   * Empty if the resource certainly does not exist in the kernel.
+   *
+   * @throws IllegalArgumentException if the output is incomplete or malformed
+   */
+  public static Optional<DrbdState> read(String resource, String output) {
     return read(resource, output, _ -> true);
   }
 
   /** Ignores the volumes whose number is not {@code wanted}. */
-  static Found read(String resource, String output, IntPredicate wanted) {
+  public static Optional<DrbdState> read(String resource, String output, IntPredicate wanted) {
     Events2 events = new Events2(resource, wanted);
     try {
       output.lines().forEach(events::line);
       return events.reading();
     } catch (NumberFormatException e) {
-      return Found.unknown("drbdsetup printed an invalid number: " + e.getMessage());
+      throw new IllegalArgumentException(
+          "drbdsetup printed an invalid number: " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * The part of the output for each resource. Lines without a name, such as the last, are in all
+   * parts.
+   */
+  static Map<String, String> byResource(String output) {
+    Map<String, String> parts = new LinkedHashMap<>();
+    output
+        .lines()
+        .forEach(line ->
+            parts.merge(
+                ToolText.found(NAME, line).findFirst().orElse(""), line + "\n", String::concat));
+    String common = Objects.requireNonNullElse(parts.remove(""), "");
+    parts.replaceAll((_, own) -> own + common);
+    return parts;
   }
 
   private void line(String line) {
@@ -93,14 +122,16 @@ final class Events2 {
 
   /** Splits a line into words, without the event number that early versions print. */
   static List<String> words(String line) {
-    List<String> words = List.of(line.strip().split("\\s+"));
-    return words.getFirst().matches("[0-9]+\\*?") ? words.subList(1, words.size()) : words;
+    List<String> words = List.of(SPACES.split(line.strip()));
+    return EVENT_NUMBER.matcher(words.getFirst()).matches()
+        ? words.subList(1, words.size())
+        : words;
   }
 
   /** False if the line describes a volume that is not wanted. */
   static boolean concerns(Map<String, String> values, IntPredicate wanted) {
     String volume = values.getOrDefault("volume", "");
-    return !volume.matches("[0-9]{1,5}") || wanted.test(Integer.parseInt(volume));
+    return !VOLUME_NUMBER.matcher(volume).matches() || wanted.test(Integer.parseInt(volume));
   }
 
   /** Parses {@code key:value} pairs. */
@@ -128,17 +159,18 @@ final class Events2 {
     return values.getOrDefault(key, UNKNOWN);
   }
 
-  private Found reading() {
+  private Optional<DrbdState> reading() {
     if (!complete || cut) {
-      return Found.unknown(
+      throw new IllegalArgumentException(
           cut
               ? "the output of drbdsetup is too long to read"
               : "the output of drbdsetup is incomplete");
     }
     if (self.isEmpty()) {
-      return volumes.isEmpty() && connections.isEmpty()
-          ? new Found.Absent()
-          : Found.unknown("drbdsetup reported parts of " + resource + " only");
+      if (volumes.isEmpty() && connections.isEmpty()) {
+        return Optional.empty();
+      }
+      throw new IllegalArgumentException("drbdsetup reported parts of " + resource + " only");
     }
     List<Connection> found = new ArrayList<>();
     connections.forEach((key, values) ->
@@ -150,7 +182,7 @@ final class Events2 {
                 word(values, "role"),
                 peerDisks.getOrDefault(key, List.of()),
                 peerDisks.containsKey(key) && !replicas.contains(key))));
-    return new Found.There(
+    return Optional.of(
         new DrbdState(
             resource, word(self, "role"), self.getOrDefault("suspended", "no"), volumes, found));
   }

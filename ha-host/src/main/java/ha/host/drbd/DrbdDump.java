@@ -1,0 +1,46 @@
+package ha.host.drbd;
+
+import ha.host.ToolText;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The configuration that {@code drbdadm dump} prints. */
+public record DrbdDump(String text) {
+  public static final DrbdDump EMPTY = new DrbdDump("");
+
+  private static final Pattern RESOURCE = Pattern.compile("(?m)^resource\\s+\"?([^\\s\"{]+)");
+  private static final Pattern MINOR =
+      Pattern.compile("(?m)^\\s*device\\s[^;]*?(?:minor\\s+|/dev/drbd)([0-9]{1,7})\\s*;");
+  private static final Pattern PORT =
+      Pattern.compile("(?m)^\\s*(?:address|host)\\s[^;]*:([0-9]{1,5})\\s*;");
+  private static final Pattern AT_BOOT = Pattern.compile("(?m)^\\s*become-primary-on\\s+[^;]+;");
+  private static final Pattern AUTO_PROMOTE =
+      Pattern.compile("(?m)^\\s*auto-promote\\s*(\\w*)\\s*;");
+
+  public Stream<String> resources() {
+    return ToolText.found(RESOURCE, text);
+  }
+
+  public Stream<Integer> minors() {
+    return ToolText.found(MINOR, text).map(Integer::valueOf);
+  }
+
+  public Stream<Integer> ports() {
+    return ToolText.found(PORT, text).map(Integer::valueOf);
+  }
+
+  public DrbdConf settings() {
+    return DrbdConf.read(text);
+  }
+
+  public boolean promotesAtBoot() {
+    return AT_BOOT.matcher(text).find();
+  }
+
+  /** For DRBD 9. The resource is printed after "common" and overrides it. */
+  public boolean promotesAutomatically() {
+    return !ToolText.found(AUTO_PROMOTE, text)
+        .reduce("yes", (_, last) -> last)
+        .matches("no|false|off");
+  }
+}

@@ -1,0 +1,82 @@
+package ha.host.libvirt;
+
+import ha.host.ToolText;
+import ha.host.VmCounters;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * One domain in the output of {@code virsh domstats}.
+ *
+ * @param maxMemoryBytes 0 if unknown
+ * @param diskRequests the sum of all completed reads, writes and flushes
+ */
+public record DomainStats(
+    boolean running, long maxMemoryBytes, long diskRequests, VmCounters counters) {
+  private static final String HEADING = "Domain: '";
+
+  /** VIR_DOMAIN_RUNNING. */
+  private static final long RUNNING = 1;
+
+  /** The domains by name. */
+  static Map<String, DomainStats> parse(String output) {
+    Map<String, Map<String, Long>> sections = new TreeMap<>();
+    Map<String, Long> totals = new HashMap<>();
+    for (String line : ToolText.lines(output)) {
+      if (line.startsWith(HEADING) && line.length() > HEADING.length()) {
+        totals = new HashMap<>();
+        sections.put(line.substring(HEADING.length(), line.length() - 1), totals);
+      } else {
+        add(line, totals);
+      }
+    }
+    Map<String, DomainStats> domains = new TreeMap<>();
+    sections.forEach((name, values) -> domains.put(name, of(values)));
+    return domains;
+  }
+
+  /** Adds {@code block.1.rd.bytes=5} to the total {@code block.rd.bytes}. */
+  private static void add(String line, Map<String, Long> totals) {
+    int dot = line.indexOf('.');
+    int equals = line.indexOf('=');
+    int digits = line.length() - equals - 1;
+    if (dot > 0
+        && equals > dot
+        && digits >= 1
+        && digits <= 19
+        && afterDigits(line, equals + 1) == line.length()) {
+      int rest = afterDigits(line, dot + 1);
+      String key = line.substring(0, dot) + line.substring(rest == dot + 1 ? dot : rest, equals);
+      totals.merge(key, Long.parseUnsignedLong(line, equals + 1, line.length(), 10), Long::sum);
+    }
+  }
+
+  private static int afterDigits(String line, int from) {
+    int at = from;
+    while (at < line.length() && Character.isDigit(line.charAt(at))) {
+      at++;
+    }
+    return at;
+  }
+
+  private static DomainStats of(Map<String, Long> totals) {
+    Function<String, Optional<Long>> total = key -> Optional.ofNullable(totals.get(key));
+    return new DomainStats(
+        totals.getOrDefault("state.state", 0L) == RUNNING,
+        totals.getOrDefault("balloon.maximum", 0L) << 10,
+        totals.getOrDefault("block.rd.reqs", 0L)
+            + totals.getOrDefault("block.wr.reqs", 0L)
+            + totals.getOrDefault("block.fl.reqs", 0L),
+        new VmCounters(
+            total.apply("vcpu.current"),
+            total.apply("cpu.time").map(nanos -> nanos / 1_000_000),
+            total.apply("balloon.rss").map(kib -> kib << 10),
+            total.apply("block.rd.bytes"),
+            total.apply("block.wr.bytes"),
+            total.apply("net.rx.bytes"),
+            total.apply("net.tx.bytes")));
+  }
+}

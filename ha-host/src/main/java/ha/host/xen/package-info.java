@@ -1,0 +1,5 @@
+/** The driver for Xen. */
+@NullMarked
+package ha.host.xen;
+
+import org.jspecify.annotations.NullMarked;
