@@ -7,7 +7,6 @@
   </appender>
   <logger name="org.jgroups" level="ERROR"/>
   <logger name="org.eclipse.jetty" level="WARN"/>
-  <logger name="org.quartz" level="WARN"/>
   <root level="${HAD_LOG_LEVEL:-INFO}">
     <appender-ref ref="out"/>
   </root>

@@ -1,8 +1,10 @@
 package ha.daemon.runtime;
 
+import ha.agents.command.MonoClock;
 import ha.api.ExitReasonFile;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.api.config.ApplyHandler;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.blackbox.BlackBox;
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
@@ -21,9 +23,12 @@ import ha.daemon.runtime.host.DaemonJars;
 import ha.daemon.runtime.host.FormerNodeKeys;
 import ha.daemon.runtime.host.HostMonitor;
 import ha.daemon.runtime.host.HostShutdown;
+import ha.daemon.runtime.host.InstalledVersion;
 import ha.daemon.runtime.host.ServiceNotifier;
 import ha.daemon.runtime.host.StateDiskCheck;
 import ha.daemon.runtime.job.JobAdapter;
+import ha.daemon.runtime.loop.CoreSnapshot;
+import ha.daemon.runtime.loop.DaemonTasks;
 import ha.daemon.runtime.loop.Loop;
 import ha.daemon.runtime.loop.WorkerThreads;
 import ha.daemon.runtime.messaging.KeysAdapter;
@@ -32,6 +37,8 @@ import ha.daemon.runtime.metrics.MetricServer;
 import ha.daemon.secret.LocalClusterKeys;
 import ha.daemon.secret.SecretCalls;
 import ha.fencing.watchdog.RealTimePriority;
+import ha.host.schedule.TaskScheduler;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.ledger.DirectoryDisk;
@@ -45,11 +52,9 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.Definitions;
-import ha.model.ledger.ClusterRecord;
 import ha.model.system.PrivateFiles;
 import ha.model.yaml.NodeConfig;
 import ha.policy.Scheduler;
-import ha.storage.snapshot.SnapshotKeeper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,23 +83,22 @@ public final class Daemon implements AutoCloseable {
   private final SelfFenceAdapter selfFence;
   private final BlackBox blackBox;
   private final Loop loop;
+  private final DaemonTasks tasks;
   private final AgentAdapter agents;
   private final FenceAdapter fences;
   private final NodeFactsAdapter facts;
   private final AlertAdapter alerts;
   private final JobAdapter jobs;
-  private final FormerNodeKeys formerNodeKeys;
   private final HardwareAdapter hardware;
-  private final FailoverWatch failover = new FailoverWatch(Scheduler::decide);
+  private final FailoverWatch failover;
   private final DiskAdapter disk;
   private final HostMonitor host;
   private final WorkerThreads lanes;
   private final KeysAdapter nodeKeys;
   private final MessageAdapter messages;
-  private final LinkCorrection linkCorrection;
   private final Listeners doors;
   private final Optional<MetricServer> metrics;
-  private final QuartzClock quartz;
+  private final WallClockAlarm timedRules;
   private final CountDownLatch ended = new CountDownLatch(1);
   private final ExecutorService definitionsThread =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("definitions").factory());
@@ -123,7 +127,6 @@ public final class Daemon implements AutoCloseable {
     witnesses = definitions.witnesses();
     LinkOverrides overrides = LinkOverrides.read(config.stateDirectory());
     addresses = ActiveLinkAddresses.at(definitions, config.node(), overrides);
-    quartz = new QuartzClock(config.node().value());
     blackBox = BlackBox.open(config.stateDirectory(), store.incarnation(), InstantSource.system());
     selfFence = new SelfFenceAdapter(config, store.incarnation(), blackBox);
     relyOn(definitions);
@@ -134,14 +137,12 @@ public final class Daemon implements AutoCloseable {
             InstantSource.system(),
             this::loopIsAlive,
             this::carryOut);
-    LastManMarker marker =
-        new LastManMarker(config.runDirectory(), store.durable().meta().lastMan());
-    if (marker.isCurrent()) {
-      loop.post(new CoreEvent.ForAgreement(new AgreementEvent.LastManIsCurrent()));
-    }
+    tasks = new DaemonTasks(TaskScheduler.shared(), MonoClock.SYSTEM, loop::permits);
+    timedRules = new WallClockAlarm(tasks, InstantSource.system());
+    failover = new FailoverWatch(Scheduler::decide, tasks, loop);
     host = new HostMonitor(new StateDiskCheck(config.stateDirectory()), loop::post);
-    disk = new DiskAdapter(store, marker, host, loop::post, this::failed);
-    linkCorrection = new LinkCorrection(config, overrides, loop::call, Thread::startVirtualThread);
+    disk = new DiskAdapter(store, lastManMarker(), host, loop::post, this::failed);
+    new LinkCorrection(config, overrides, loop::call).schedule(tasks);
     lanes = new WorkerThreads(loop::post, this::failed);
     agents = new AgentAdapter(config, loop, this::failed);
     agents.use(definitions);
@@ -152,9 +153,8 @@ public final class Daemon implements AutoCloseable {
     LinksConfig links = linksConfig(definitions, keys.ring());
     SecretCalls secrets = new SecretCalls(config.node(), keys, nodeKeys.keys(), fences, loop::call);
     alerts = new AlertAdapter(config, definitions, failover, loop);
-    jobs = new JobAdapter(config, loop::call);
-    formerNodeKeys = FormerNodeKeys.here(config.node());
-    hardware = new HardwareAdapter(config.node(), fences, loop);
+    jobs = new JobAdapter(config, tasks, loop::call);
+    hardware = new HardwareAdapter(config.node(), fences, loop, tasks);
     facts =
         new NodeFactsAdapter(
             config, blackBox, agents::lacks, secrets, alerts, jobs.requests(), loop);
@@ -166,6 +166,15 @@ public final class Daemon implements AutoCloseable {
     // Open the links last, because the other nodes rely on this one as soon as it is reachable.
     messages = new MessageAdapter(links, nodeKeys, loop::post, this::duplicate, this::failed);
     fences.hearBy(messages.links()::awaitPacket);
+  }
+
+  private LastManMarker lastManMarker() {
+    LastManMarker marker =
+        new LastManMarker(config.runDirectory(), store.durable().meta().lastMan());
+    if (marker.isCurrent()) {
+      loop.post(new CoreEvent.ForAgreement(new AgreementEvent.LastManIsCurrent()));
+    }
+    return marker;
   }
 
   /** Adapts the watchdogs, systemd's and the node's own, to the configuration. */
@@ -190,17 +199,10 @@ public final class Daemon implements AutoCloseable {
     host.tick(core.agreement().format(), now);
     doors.know(core.consoleAccess());
     alerts.loopIsAlive(core);
-    jobs.loopIsAlive(core, now);
-    failover.loopIsAlive(core, now);
+    tasks.publish(CoreSnapshot.of(core, config.node(), fences.isFencing(), now));
     fences.loopIsAlive(core, now);
-    hardware.loopIsAlive(core, now);
     if (core.mayAct(now)) {
       fences.joined(core.incarnation());
-      ClusterRecord record = core.controller().record();
-      linkCorrection.tick(record.revision(), now);
-      if (SnapshotKeeper.isRecent(record, config.node(), core.incarnation())) {
-        core.controller().definitions().ifPresent(all -> formerNodeKeys.tick(all, record, now));
-      }
     }
     if (!loop.term().equals(Term.NONE)) {
       core.controller().definitions().ifPresent(d -> messages.defendAddresses(d.cluster()));
@@ -252,7 +254,7 @@ public final class Daemon implements AutoCloseable {
   public int serve(Runnable flushLog) throws InterruptedException {
     LOG.info("the daemon is starting on node {}", config.node());
     DaemonJars.open();
-    host.start();
+    scheduleChecks();
     hostShutdown.interrupted().map(CoreEvent.ShutdownRequested::new).ifPresent(loop::post);
     blackBox.formerEnd().ifPresent(this::tellFormerEnd);
     FenceAdapter.warmUp();
@@ -260,7 +262,6 @@ public final class Daemon implements AutoCloseable {
     systemd.ready("waiting for the cluster");
     Thread stop = Thread.ofPlatform().unstarted(this::asked);
     Runtime.getRuntime().addShutdownHook(stop);
-    Thread links = Thread.ofVirtual().start(this::watchLinks);
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, e) -> LOG.error("Bug: {} failed with an exception", thread, e));
     Set<ResourceId> active = Set.of();
@@ -273,7 +274,6 @@ public final class Daemon implements AutoCloseable {
     } catch (RuntimeException | Error e) {
       failed(e);
     } finally {
-      links.interrupt();
       close();
       hostShutdown.complete(active);
       flushLog.run();
@@ -319,16 +319,19 @@ public final class Daemon implements AutoCloseable {
     }
   }
 
-  private void watchLinks() {
-    try {
-      while (true) {
-        Thread.sleep(Duration.ofSeconds(1));
-        nodeKeys.look();
-        messages.look();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  private void scheduleChecks() {
+    host.schedule(tasks);
+    FormerNodeKeys.here(config.node()).schedule(tasks);
+    InstalledVersion.watch(
+        tasks, version -> loop.post(new CoreEvent.AttributeSet(ApiView.INSTALLED, version)));
+    tasks
+        .onRequest("link-status", Urgency.URGENT, this::checkLinks)
+        .repeatEvery(Duration.ofSeconds(1));
+  }
+
+  private void checkLinks() {
+    nodeKeys.look();
+    messages.look();
   }
 
   /** On a name conflict, exits only if this daemon has not joined the cluster yet. */
@@ -378,7 +381,8 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.FactsRequest e -> facts.find(e);
       case CoreEffect.CheckFencing e -> fences.rounds().now(e.node());
       case CoreEffect.DefinitionsChanged e -> use(e.definitions());
-      case CoreEffect.WakeAt e -> quartz.set(e.moment(), () -> loop.post(new CoreEvent.WokenUp()));
+      case CoreEffect.WakeAt e ->
+          timedRules.set(e.moment(), () -> loop.post(new CoreEvent.WokenUp()));
       case CoreEffect.StopAllAndExit e -> endEverything(e.reason());
       case CoreEffect.WatchdogsKnown e -> fences.know(e);
       case CoreEffect.ShuttingDown e -> {
@@ -451,14 +455,13 @@ public final class Daemon implements AutoCloseable {
     definitionsThread.shutdownNow();
     List<Runnable> inOrder =
         List.of(
+            tasks::close,
             () -> metrics.ifPresent(MetricServer::close),
             doors::close,
             lanes::close,
-            quartz::close,
             hardware::close,
             fences::close,
             jobs::close,
-            failover::close,
             agents::close,
             messages::close,
             host::close,

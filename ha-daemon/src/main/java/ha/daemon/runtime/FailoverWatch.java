@@ -1,63 +1,90 @@
 package ha.daemon.runtime;
 
-import ha.agents.command.MonoClock;
 import ha.api.FailoverReadiness;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.whatif.FailoverCheck;
-import ha.daemon.controller.Controller;
 import ha.daemon.controller.plan.Decider;
-import ha.daemon.core.NodeCore;
+import ha.daemon.runtime.loop.CoreSnapshot;
+import ha.daemon.runtime.loop.DaemonTasks;
+import ha.daemon.runtime.loop.ViewSource;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import ha.model.Term;
-import ha.model.ledger.Position;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats the {@link FailoverCheck} on the leader after each change, on a thread of its own. */
-final class FailoverWatch implements AutoCloseable {
+/** Repeats the {@link FailoverCheck} on the leader after each change. */
+public final class FailoverWatch {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration MIN_PAUSE = Duration.ofMillis(500);
 
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
 
-  /** The check waits this long for a busy cluster, so that it does not slow down a failover. */
+  /** The check waits this long for a cluster that has not settled. */
   private static final Duration WHILE_BUSY = Duration.ofSeconds(20);
 
   /** The check uses at most this fraction of one CPU. */
   private static final int CPU_SHARE = 20;
 
+  /** A result is reported as outdated once a change has been unchecked for this time. */
+  private static final Duration MAX_AGE = Duration.ofSeconds(2);
+
   private record Assessment(Term term, Optional<FailoverReadiness> readiness) {}
 
   private final Decider decider;
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(
-          Thread.ofPlatform().daemon().name("failover-check").factory());
+  private final DaemonTasks tasks;
+  private final ViewSource core;
+  private final PeriodicTask task;
+
+  /** The time of the first change that no check has begun to cover. */
+  private final AtomicReference<Optional<MonoTime>> changedAt =
+      new AtomicReference<>(Optional.empty());
+
+  /** The time of the first change that the running check covers. */
+  private volatile Optional<MonoTime> checking = Optional.empty();
 
   private volatile Assessment latest = new Assessment(Term.NONE, Optional.empty());
-  private volatile Optional<MonoTime> idleSince = Optional.of(MonoClock.SYSTEM.now());
+  private MonoTime notBefore;
 
-  // Used by the core thread.
-  private Position checked = Position.START;
-  private boolean wasSettled;
-  private MonoTime checkedAt = new MonoTime(0);
-  private Optional<MonoTime> changedAt = Optional.empty();
-
-  FailoverWatch(Decider decider) {
+  public FailoverWatch(Decider decider, DaemonTasks tasks, ViewSource core) {
     this.decider = decider;
+    this.tasks = tasks;
+    this.core = core;
+    this.notBefore = tasks.now();
+    this.task = tasks.onRequest("failover-check", Urgency.DEFERRABLE, this::checkIfDue);
+    tasks.onChange(this::changed);
   }
 
   /** The latest result. It is outdated when the membership changes, which starts a new term. */
-  Optional<FailoverReadiness> of(ApiView view) {
+  public Optional<FailoverReadiness> of(ApiView view) {
+    boolean outdated = isOld(changedAt.get()) || isOld(checking);
     Assessment known = latest;
     return known
         .readiness()
         .filter(_ -> view.leading().isPresent() && known.term().equals(view.term()))
-        .map(result -> FailoverCheck.during(view.record().operations(), result));
+        .map(result -> FailoverCheck.during(view.record().operations(), result))
+        .map(result -> outdated ? asOutdated(result) : result);
+  }
+
+  private boolean isOld(Optional<MonoTime> change) {
+    return change.isPresent() && !tasks.now().before(change.get().plus(MAX_AGE));
+  }
+
+  /** Safety rule S17. A known risk stays visible, so that its alert is not resolved. */
+  private static FailoverReadiness asOutdated(FailoverReadiness result) {
+    String cause = "the cluster has changed since the last check";
+    return switch (result.verdict()) {
+      case READY -> result.limitedBy(FailoverReadiness.Survival.UNKNOWN, cause);
+      case UNKNOWN -> result;
+      case AT_RISK ->
+          new FailoverReadiness(
+              result.verdict(), result.losses(), result.summary() + " (" + cause + ")");
+    };
   }
 
   /** True if this node leads and has no result for its term yet. */
@@ -65,44 +92,37 @@ final class FailoverWatch implements AutoCloseable {
     return view.leading().isPresent() && !latest.term().equals(view.term());
   }
 
-  /** Called by the core thread on each tick. */
-  void loopIsAlive(NodeCore core, MonoTime now) {
-    Controller controller = core.controller();
-    if (!controller.isLeading()) {
-      changedAt = Optional.empty();
-      return;
-    }
-    boolean settled = controller.isSettled();
-    if (changedAt.isEmpty()
-        && (settled != wasSettled
-            || mayHaveExpired(controller, now)
-            || !checked.equals(controller.record().position()))) {
-      changedAt = Optional.of(now);
-    }
-    boolean due =
-        changedAt.isPresent() && (settled || now.since(changedAt.get()).compareTo(WHILE_BUSY) >= 0);
-    if (due && idleSince.filter(since -> !now.before(since)).isPresent()) {
-      changedAt = Optional.empty();
-      checked = controller.record().position();
-      wasSettled = settled;
-      checkedAt = now;
-      idleSince = Optional.empty();
-      ApiView view = core.situation();
-      thread.execute(() -> check(view));
+  private void changed(CoreSnapshot before, CoreSnapshot after) {
+    if (!after.leading()) {
+      changedAt.set(Optional.empty());
+    } else if (!before.leading()
+        || before.settled() != after.settled()
+        || !before.record().position().equals(after.record().position())) {
+      changedAt.updateAndGet(first -> first.or(() -> Optional.of(tasks.now())));
+      task.runAfter(after.settled() ? Duration.ZERO : WHILE_BUSY);
     }
   }
 
-  /** A failure stops banning its node after some time, and no log entry marks that moment. */
-  private boolean mayHaveExpired(Controller controller, MonoTime now) {
-    Optional<FailoverReadiness> known = latest.readiness();
-    return known.isPresent()
-        && known.get().verdict() != FailoverReadiness.Survival.READY
-        && !controller.record().failures().isEmpty()
-        && now.since(checkedAt).compareTo(AFTER_FAILURE) >= 0;
+  private void checkIfDue() throws InterruptedException {
+    CoreSnapshot state = tasks.latest();
+    if (!state.leading()) {
+      return;
+    }
+    MonoTime now = tasks.now();
+    MonoTime first = changedAt.updateAndGet(at -> at.or(() -> Optional.of(now))).orElse(now);
+    MonoTime due = state.settled() ? notBefore : notBefore.max(first.plus(WHILE_BUSY));
+    if (now.before(due)) {
+      task.runAfter(due.since(now));
+      return;
+    }
+    checking = Optional.of(first);
+    changedAt.set(Optional.empty());
+    check(core.view());
+    checking = Optional.empty();
   }
 
   private void check(ApiView view) {
-    MonoTime began = MonoClock.SYSTEM.now();
+    MonoTime began = tasks.now();
     Optional<FailoverReadiness> readiness = Optional.empty();
     try {
       readiness = FailoverCheck.now(view, decider);
@@ -110,17 +130,15 @@ final class FailoverWatch implements AutoCloseable {
       LOG.error("Bug: cannot predict the result of a node failure", e);
     }
     latest = new Assessment(view.term(), readiness);
-    MonoTime now = MonoClock.SYSTEM.now();
-    idleSince =
-        Optional.of(
-            now.plus(
-                Durations.min(
-                    WHILE_BUSY,
-                    Durations.max(MIN_PAUSE, now.since(began).multipliedBy(CPU_SHARE)))));
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
+    Duration share = tasks.now().since(began).multipliedBy(CPU_SHARE);
+    Duration pause = Durations.min(WHILE_BUSY, Durations.max(MIN_PAUSE, share));
+    notBefore = tasks.now().plus(pause);
+    // A failure stops banning its node after some time, and no log entry marks that moment.
+    if (!view.record().failures().isEmpty()
+        && readiness
+            .filter(result -> result.verdict() != FailoverReadiness.Survival.READY)
+            .isPresent()) {
+      task.runAfter(Durations.max(AFTER_FAILURE, pause));
+    }
   }
 }

@@ -10,7 +10,6 @@ import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.api.Product;
 import ha.api.RequestError;
-import ha.daemon.api.view.ApiView;
 import ha.daemon.blackbox.BlackBox;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -71,7 +70,6 @@ final class NodeFactsAdapter implements AutoCloseable {
   private final JobRequests jobs;
   private final Loop loop;
   private final RecentLog log;
-  private final Thread installed;
   private final SharedCheckup checkup;
 
   /**
@@ -94,14 +92,10 @@ final class NodeFactsAdapter implements AutoCloseable {
     this.loop = loop;
     this.checkup = new SharedCheckup(() -> new HostCheckup(config, loop::call).run());
     this.log = RecentLog.begin(config.stateDirectory());
-    this.installed =
-        InstalledVersion.watch(
-            version -> loop.post(new CoreEvent.AttributeSet(ApiView.INSTALLED, version)));
   }
 
   @Override
   public void close() {
-    installed.interrupt();
     log.end();
   }
 

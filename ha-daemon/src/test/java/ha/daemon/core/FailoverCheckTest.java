@@ -16,13 +16,17 @@ import ha.api.WhatIfRequest;
 import ha.daemon.api.InlineVmSamples;
 import ha.daemon.api.status.DuplicateHostUuid;
 import ha.daemon.api.status.StatusBuilder;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.api.whatif.FailoverCheck;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.state.FenceCheckResult;
+import ha.daemon.runtime.FailoverWatch;
+import ha.daemon.runtime.loop.VirtualTasks;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.ledger.DiskOverlay;
 import ha.model.ledger.LastingAttributes;
@@ -77,6 +81,27 @@ final class FailoverCheckTest {
   void isReadyIfEverythingFitsOnOneNode() {
     assertThat(check(running(CLUSTER)).summary())
         .isEqualTo("failover is ready: the services would survive the loss of any one node");
+  }
+
+  @Test
+  void anEarlierResultIsNotReadyWhileTheCheckIsDeferred() {
+    Bus bus = running(CLUSTER);
+    ApiView view = bus.core(bus.leader()).situation();
+    Definitions definitions = view.definitions().orElseThrow();
+    VirtualTasks daemon = new VirtualTasks();
+    FailoverWatch watch = new FailoverWatch(Scheduler::decide, daemon.tasks, () -> view);
+    daemon.publish(definitions, view.record());
+    assertThat(watch.of(view).orElseThrow().verdict()).isEqualTo(Survival.READY);
+
+    daemon.tasks.publish(VirtualTasks.leader(definitions, view.record(), true, true));
+    daemon.pass(Duration.ofMinutes(1));
+    assertThat(watch.of(view).orElseThrow().summary())
+        .isEqualTo("failover is not verified: the cluster has changed since the last check");
+
+    daemon.publish(definitions, view.record());
+    daemon.pass(Duration.ofMinutes(1));
+    assertThat(watch.of(view).orElseThrow().verdict()).isEqualTo(Survival.READY);
+    assertThat(daemon.scheduler.runDue()).isEmpty();
   }
 
   @Test

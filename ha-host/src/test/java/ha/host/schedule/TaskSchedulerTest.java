@@ -71,10 +71,14 @@ class TaskSchedulerTest {
 
   @Test
   void repeatsAfterAnException() {
-    scheduler.repeat("a", ofSeconds(5), URGENT, () -> {
-      record();
-      throw new IllegalStateException("expected");
-    });
+    scheduler.repeat(
+        "a",
+        ofSeconds(5),
+        URGENT,
+        () -> {
+          record();
+          throw new IllegalStateException("expected");
+        });
     runUntil(10);
     assertThat(runs).containsExactly(5L, 10L);
   }
@@ -104,14 +108,18 @@ class TaskSchedulerTest {
   void hungTaskDelaysNoOtherAndCanBeCancelled() throws InterruptedException {
     Semaphore progress = new Semaphore(0);
     TaskScheduler shared = TaskScheduler.shared();
-    PeriodicTask hung = shared.onRequest("hung", URGENT, () -> {
-      try {
-        progress.release();
-        new CountDownLatch(1).await();
-      } finally {
-        progress.release();
-      }
-    });
+    PeriodicTask hung =
+        shared.onRequest(
+            "hung",
+            URGENT,
+            () -> {
+              try {
+                progress.release();
+                new CountDownLatch(1).await();
+              } finally {
+                progress.release();
+              }
+            });
     hung.runSoon();
     progress.acquire();
     try (PeriodicTask other = shared.onRequest("other", URGENT, progress::release)) {

@@ -421,6 +421,8 @@ public final class LocalNode {
 
   /** The operations that have no result yet. */
   public List<PlannedAction.Operation> operations() {
-    return inFlight.values().stream().map(InFlight::action).toList();
+    return inFlight.isEmpty()
+        ? List.of()
+        : inFlight.values().stream().map(InFlight::action).toList();
   }
 }

@@ -6,7 +6,8 @@ import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.model.MonoTime;
+import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,9 +34,6 @@ public final class LinkCorrection {
   private final Path stateDirectory;
   private final LinkOverrides overrides;
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;
-  private final Executor executor;
-  private Optional<MonoTime> nextAttempt = Optional.empty();
-  private volatile boolean busy;
   private volatile boolean done;
 
   /** The last revision that cannot be corrected, so that this is logged once. */
@@ -45,33 +42,24 @@ public final class LinkCorrection {
   public LinkCorrection(
       NodeConfig config,
       LinkOverrides overrides,
-      Function<ApiCall, CompletableFuture<ApiReply>> api,
-      Executor executor) {
+      Function<ApiCall, CompletableFuture<ApiReply>> api) {
     this.self = config.node();
     this.stateDirectory = config.stateDirectory();
     this.overrides = overrides;
     this.api = api;
-    this.executor = executor;
     this.done = overrides.changes().isEmpty();
   }
 
-  /** Called by the loop's thread while this node has quorum, with the committed revision. */
-  public void tick(Optional<Revision> current, MonoTime now) {
-    if (done || busy || nextAttempt.filter(now::before).isPresent()) {
-      return;
-    }
-    nextAttempt = Optional.of(now.plus(RETRY));
-    busy = true;
-    executor.execute(() -> {
-      try {
-        current.ifPresent(this::correct);
-      } finally {
-        busy = false;
-      }
-    });
+  public void schedule(DaemonTasks tasks) {
+    tasks.repeatWhile(
+        "link-correction",
+        RETRY,
+        Urgency.URGENT,
+        state -> !done && state.mayAct(),
+        state -> state.record().revision().ifPresent(this::correct));
   }
 
-  private void correct(Revision current) {
+  void correct(Revision current) {
     Definitions definitions = ConfigLoader.recorded(current.yaml()).orElse(null);
     if (definitions == null) {
       return;

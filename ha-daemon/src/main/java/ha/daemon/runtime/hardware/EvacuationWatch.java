@@ -9,8 +9,11 @@ import ha.daemon.api.status.EvacuationStatus;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.core.NodeCore;
+import ha.daemon.runtime.loop.CoreSnapshot;
+import ha.daemon.runtime.loop.DaemonTasks;
 import ha.daemon.runtime.loop.Loop;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -23,13 +26,11 @@ import ha.model.ledger.Position;
 import ha.policy.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the {@link Evacuator} on a thread of its own. */
-final class EvacuationWatch implements AutoCloseable {
+/** Runs the {@link Evacuator} on the leader, while there may be something to evacuate. */
+final class EvacuationWatch {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
 
@@ -43,17 +44,15 @@ final class EvacuationWatch implements AutoCloseable {
 
   private final Loop loop;
   private final Evacuator evacuator;
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("evacuation").factory());
+  private final PeriodicTask task;
+  private volatile boolean needed;
 
-  /** Empty while a check is running. */
-  private volatile Optional<MonoTime> due = Optional.of(MonoClock.SYSTEM.now());
-
-  private boolean published;
+  // Used by the core thread.
   private Position seen = Position.START;
   private boolean uplinkLost;
 
-  EvacuationWatch(NodeName self, Loop loop) {
+  EvacuationWatch(NodeName self, Loop loop, DaemonTasks tasks) {
+    this.task = tasks.onRequest("evacuation", Urgency.URGENT, this::check);
     this.loop = loop;
     this.evacuator =
         new Evacuator(
@@ -67,24 +66,12 @@ final class EvacuationWatch implements AutoCloseable {
   }
 
   /** Called by the loop's thread. */
-  void tick(NodeCore core, boolean monitoring, MonoTime now) {
-    Optional<MonoTime> next = due;
-    if (next.isEmpty()) {
-      return;
-    }
-    boolean urgent = followUplinks(core.controller().record());
-    if (!urgent && now.before(next.get())) {
-      return;
-    }
-    if (core.controller().isLeading()
-        && (monitoring || uplinkLost || hasOverrides(core.controller().record()))) {
-      due = Optional.empty();
-      published = true;
-      ApiView view = core.situation();
-      thread.execute(() -> check(view, now));
-    } else if (published) {
-      published = false;
-      loop.post(new CoreEvent.AttributeSet(EvacuationStatus.ATTRIBUTE, Optional.empty()));
+  void changed(CoreSnapshot state, boolean monitoring) {
+    boolean urgent = followUplinks(state.record());
+    boolean before = needed;
+    needed = state.leading() && (monitoring || uplinkLost || hasOverrides(state.record()));
+    if (needed != before || (needed && urgent)) {
+      task.runSoon();
     }
   }
 
@@ -108,24 +95,25 @@ final class EvacuationWatch implements AutoCloseable {
     return false;
   }
 
-  private void check(ApiView view, MonoTime start) {
+  private void check() throws InterruptedException {
+    if (!needed) {
+      loop.post(new CoreEvent.AttributeSet(EvacuationStatus.ATTRIBUTE, Optional.empty()));
+      return;
+    }
+    ApiView view = loop.view();
+    MonoTime start = MonoClock.SYSTEM.now();
     try {
-      evacuator.check(view, start).forEach(loop::post);
+      if (view.leading().isPresent()) {
+        evacuator.check(view, start).forEach(loop::post);
+      }
     } catch (RuntimeException e) {
       LOG.error("Bug: cannot check whether a node must be evacuated", e);
     }
     MonoTime end = MonoClock.SYSTEM.now();
     Duration pause = end.since(start).multipliedBy(PAUSE_FACTOR);
-    due =
-        Optional.of(
-            end.plus(
-                evacuator.isUrgent()
-                    ? Durations.max(URGENT_PAUSE, end.since(start))
-                    : Durations.min(MAX_PAUSE, Durations.max(MIN_PAUSE, pause))));
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
+    task.runAfter(
+        evacuator.isUrgent()
+            ? Durations.max(URGENT_PAUSE, end.since(start))
+            : Durations.min(MAX_PAUSE, Durations.max(MIN_PAUSE, pause)));
   }
 }

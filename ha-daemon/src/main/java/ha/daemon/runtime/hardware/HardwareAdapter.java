@@ -1,13 +1,17 @@
 package ha.daemon.runtime.hardware;
 
+import ha.daemon.api.status.HardwareReadings;
 import ha.daemon.controller.state.HostProblem;
-import ha.daemon.core.NodeCore;
 import ha.daemon.runtime.fence.FenceAdapter;
+import ha.daemon.runtime.loop.CoreSnapshot;
+import ha.daemon.runtime.loop.DaemonTasks;
 import ha.daemon.runtime.loop.Loop;
 import ha.fencing.device.BmcDevice;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.membership.agreement.Build;
 import ha.model.DeviceId;
-import ha.model.MonoTime;
+import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.Definitions;
@@ -22,61 +26,95 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** Connects hardware monitoring and evacuation to the main loop, whose thread calls it. */
+/** Schedules hardware monitoring, the check of the uplinks, and evacuation. */
 public final class HardwareAdapter implements AutoCloseable {
   /** A canceled fence stays open in the cluster state, so an open fence counts only this long. */
   private static final Duration OPEN_FENCE = Duration.ofMinutes(10);
 
+  private static final Duration SENSOR_TICK = Duration.ofSeconds(1);
+  private static final Duration MIN_INVENTORY_INTERVAL = Duration.ofMillis(500);
+
   private final FenceAdapter fences;
+  private final DaemonTasks tasks;
   private final SensorPolling sensors;
-  private final InventoryWatch inventory;
+  private final PeriodicTask sensorTask;
+  private final PeriodicTask inventory;
   private final EvacuationWatch evacuation;
-  private final UplinkPolling uplinks;
+
+  // Used by the sensor task.
   private Optional<Assigned> assigned = Optional.empty();
-  private boolean monitoring;
-  private Duration interval = Duration.ZERO;
+
+  // Used by the core thread. Empty while monitoring is off.
+  private Optional<HardwareSettings> monitoring = Optional.empty();
+  private long revision = -1;
 
   private record Assigned(
       Term term, long revision, Map<DeviceId, BmcDevice> bmcs, boolean withParts) {}
 
-  public HardwareAdapter(NodeName self, FenceAdapter fences, Loop loop) {
+  public HardwareAdapter(NodeName self, FenceAdapter fences, Loop loop, DaemonTasks tasks) {
     this.fences = fences;
-    this.sensors = new SensorPolling(self, Path.of("/"), loop::post);
-    this.inventory = new InventoryWatch(loop);
-    this.uplinks = new UplinkPolling(self, Path.of("/"), loop::post);
-    this.evacuation = new EvacuationWatch(self, loop);
+    this.tasks = tasks;
+    this.sensorTask = tasks.onRequest("sensors", Urgency.URGENT, this::pollSensors);
+    this.sensors = new SensorPolling(self, Path.of("/"), loop::post, sensorTask);
+    this.inventory =
+        tasks.onRequest(
+            "inventory",
+            Urgency.URGENT,
+            () -> new HardwareReadings(loop.view()).inventoryUpdates().forEach(loop::post));
+    this.evacuation = new EvacuationWatch(self, loop, tasks);
+    new UplinkWatch(self, Path.of("/"), loop::post, tasks, LinkEvents::follow).schedule();
+    tasks.onChange((_, state) -> changed(state));
   }
 
-  public void loopIsAlive(NodeCore core, MonoTime now) {
-    Definitions definitions = core.controller().definitions().orElse(null);
-    if (definitions == null || core.agreement().format() < HostProblem.FORMAT) {
+  private void changed(CoreSnapshot state) {
+    if (state.definitions().isEmpty() || state.format() < HostProblem.FORMAT) {
       return;
     }
-    ClusterRecord record = core.controller().record();
+    boolean wasMonitoring = monitoring.isPresent();
+    if (state.mayAct() && revision != state.revision()) {
+      revision = state.revision();
+      monitoring =
+          state.definitions().map(HardwareSettings::of).filter(HardwareSettings::monitoring);
+    }
+    if (wasMonitoring || monitoring.isPresent()) {
+      sensorTask.runSoon();
+    }
+    if (monitoring.isPresent() && state.leading()) {
+      // Several checks in each interval, so that no report is replaced before it was seen.
+      inventory.repeatEvery(
+          Durations.max(MIN_INVENTORY_INTERVAL, monitoring.get().interval().dividedBy(4)));
+    } else {
+      inventory.stopRepeating();
+    }
+    evacuation.changed(state, monitoring.isPresent());
+  }
+
+  private void pollSensors() {
+    CoreSnapshot state = tasks.latest();
+    Definitions definitions = state.definitions().orElse(null);
+    if (definitions == null) {
+      return;
+    }
+    ClusterRecord record = state.record();
+    boolean mayAct = tasks.current().filter(CoreSnapshot::mayAct).isPresent();
     Assigned current =
         new Assigned(
             record.term(),
-            record.revision().orElseThrow().number(),
+            state.revision(),
             fences.bmcs(),
-            core.agreement().format() >= Build.SINGLE_FAILURES);
-    if (core.mayAct(now) && !assigned.equals(Optional.of(current))) {
+            state.format() >= Build.SINGLE_FAILURES);
+    if (mayAct && !assigned.equals(Optional.of(current))) {
       assigned = Optional.of(current);
-      monitoring = HardwareSettings.of(definitions).monitoring();
-      interval = HardwareSettings.of(definitions).interval();
-      sensors.assign(definitions, record, current.bmcs(), current.withParts(), now);
+      sensors.assign(definitions, record, current.bmcs(), current.withParts(), tasks.now());
     }
-    if (monitoring) {
-      inventory.tick(core, interval, now);
-      sensors.tick(
-          core.mayAct(now)
-              && !fences.isFencing()
-              && !mayNeedFencing(definitions, record, Instant.now()),
-          now);
+    sensors.tick(
+        mayAct && !state.fencing() && !mayNeedFencing(definitions, record, Instant.now()),
+        tasks.now());
+    if (mayAct && sensors.isIdle()) {
+      sensorTask.stopRepeating();
+    } else {
+      sensorTask.repeatEvery(SENSOR_TICK);
     }
-    if (core.agreement().format() >= Build.SINGLE_FAILURES) {
-      uplinks.tick(definitions, record);
-    }
-    evacuation.tick(core, monitoring, now);
   }
 
   /** A BMC is slow and has few sessions, so no node reads sensors while any node may need it. */
@@ -113,7 +151,5 @@ public final class HardwareAdapter implements AutoCloseable {
   @Override
   public void close() {
     sensors.close();
-    uplinks.close();
-    evacuation.close();
   }
 }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats the read of one source. Only the loop's thread calls it, and no method blocks. */
+/** Repeats the read of one source. Not thread-safe. No method blocks. */
 final class SensorPoll {
   static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
@@ -76,6 +76,10 @@ final class SensorPoll {
   private static Sample bug(Throwable cause) {
     LOG.error("Bug: cannot read the hardware sensors", cause);
     return Sample.of(SensorReport.failed("internal error; see the daemon's log"), READ_TIMEOUT);
+  }
+
+  MonoTime due() {
+    return due;
   }
 
   /** Ends the pause, because the configuration has changed. */

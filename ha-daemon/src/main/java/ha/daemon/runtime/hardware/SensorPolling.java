@@ -10,6 +10,7 @@ import ha.fencing.BmcSensors;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceDevice;
+import ha.host.schedule.PeriodicTask;
 import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.MonoTime;
@@ -29,7 +30,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
-/** Polls this host and the BMCs that are assigned to it. Only the loop's thread calls it. */
+/** Polls this host and the BMCs that are assigned to it. No method blocks. */
 final class SensorPolling implements AutoCloseable {
   private static final int INTERVALS_PER_SMART_READ = 10;
 
@@ -41,6 +42,7 @@ final class SensorPolling implements AutoCloseable {
   private final NodeName self;
   private final Consumer<CoreEvent> loop;
   private final HostSensors host;
+  private final PeriodicTask ticker;
 
   private final ExecutorService kernelThread = thread("kernel-sensors");
   private final ExecutorService smartThread = thread("smart");
@@ -49,7 +51,9 @@ final class SensorPolling implements AutoCloseable {
 
   private record Polled(Source source, SensorPoll poll, Callable<Sample> read) {}
 
-  SensorPolling(NodeName self, Path root, Consumer<CoreEvent> loop) {
+  /** {@code ticker} calls {@link #tick}. */
+  SensorPolling(NodeName self, Path root, Consumer<CoreEvent> loop, PeriodicTask ticker) {
+    this.ticker = ticker;
     this.self = self;
     this.loop = loop;
     this.host = new HostSensors(root);
@@ -61,7 +65,7 @@ final class SensorPolling implements AutoCloseable {
   }
 
   /** Call this after a change of the configuration, the fence devices or the membership. */
-  void assign(
+  synchronized void assign(
       Definitions definitions,
       ClusterRecord record,
       Map<DeviceId, ? extends FenceDevice> devices,
@@ -107,11 +111,17 @@ final class SensorPolling implements AutoCloseable {
           case KERNEL -> kernelThread;
           case SMART -> smartThread;
         };
+    Executor thenTick =
+        work ->
+            executor.execute(() -> {
+              work.run();
+              ticker.runSoon();
+            });
     SensorPoll poll =
         known != null
             ? known.poll()
             : new SensorPoll(
-                executor, value -> loop.accept(new CoreEvent.AttributeSet(attribute, value)), now);
+                thenTick, value -> loop.accept(new CoreEvent.AttributeSet(attribute, value)), now);
     poll.readSoon(now);
     next.put(attribute, new Polled(source, poll, read));
   }
@@ -153,15 +163,23 @@ final class SensorPolling implements AutoCloseable {
     };
   }
 
-  void tick(boolean mayReadBmcs, MonoTime now) {
+  synchronized boolean isIdle() {
+    return polls.isEmpty();
+  }
+
+  synchronized void tick(boolean mayReadBmcs, MonoTime now) {
     for (Polled polled : polls.values()) {
       polled.poll().tick(polled.read(), mayReadBmcs || polled.source() != Source.BMC, now);
+      if (now.before(polled.poll().due())) {
+        ticker.runAfter(polled.poll().due().since(now));
+      }
     }
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     polls.values().forEach(polled -> polled.poll().stop());
+    polls.clear();
     kernelThread.shutdownNow();
     smartThread.shutdownNow();
   }

@@ -32,14 +32,18 @@ final class UplinkSensor {
   private static final class WatchedUplink {
     boolean hadPort;
     boolean expected;
+    boolean down;
     Optional<Instant> lostSince = Optional.empty();
     Optional<MonoTime> recovered = Optional.empty();
     Duration hold = Duration.ZERO;
     MonoTime lastDown = new MonoTime(0);
 
     void observe(boolean connected, MonoTime now, Instant wall) {
-      if (!connected) {
-        lastDown = now;
+      if (down) {
+        lastDown = now; // The previous reading may be old, because a change causes the next one.
+      }
+      down = !connected;
+      if (down) {
         if (lostSince.isEmpty()) {
           lostSince = Optional.of(wall);
           hold =
@@ -89,6 +93,12 @@ final class UplinkSensor {
       }
     }
     return report;
+  }
+
+  /** True while an unstable uplink is connected, but still counts as lost. */
+  boolean isRecovering() {
+    return watched.values().stream()
+        .anyMatch(uplink -> uplink.expected && !uplink.down && uplink.lostSince.isPresent());
   }
 
   /** Selects the {@link UplinkReport#bypass} among the addresses of this node's cluster links. */

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Counts the file descriptors of this process. It keeps some in reserve and releases them when the
- * rest is used up, so that the replicated log, the agents and {@code hactl} keep working. Not
- * thread-safe.
+ * rest is used up, so that the replicated log, the agents and {@code hactl} keep working.
  */
 final class DescriptorCheck implements AutoCloseable {
   private static final int RESERVE = 48;
@@ -25,7 +24,7 @@ final class DescriptorCheck implements AutoCloseable {
 
   private final Deque<FileInputStream> reserve = new ArrayDeque<>();
 
-  Optional<HostProblem> run() {
+  synchronized Optional<HostProblem> run() {
     try {
       Matcher limits = LIMIT.matcher(Files.readString(Path.of("/proc/self/limits")));
       long limit = limits.find() ? Long.parseLong(limits.group(1)) : Integer.MAX_VALUE;
@@ -70,7 +69,7 @@ final class DescriptorCheck implements AutoCloseable {
 
   /** Releases the reserve. */
   @Override
-  public void close() {
+  public synchronized void close() {
     while (!reserve.isEmpty()) {
       try {
         reserve.remove().close();

@@ -3,11 +3,13 @@ package ha.daemon.runtime.host;
 import ha.agents.AgentSettings;
 import ha.api.DoctorFinding;
 import ha.daemon.controller.plan.EffectiveConfig;
-import ha.model.MonoTime;
+import ha.daemon.runtime.loop.CoreSnapshot;
+import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
-import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.setup.doctor.DoctorCode;
 import ha.setup.preflight.SetupCode;
@@ -16,10 +18,8 @@ import ha.storage.host.MigrationKeys;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,57 +30,46 @@ public final class FormerNodeKeys {
 
   private final NodeName self;
   private final MigrationKeys keys;
-  private final Executor executor;
+  private long completedRevision = -1;
 
-  // The core thread starts an attempt, and the attempt's thread ends it.
-  private volatile boolean running;
-  private volatile long completedRevision = -1;
-
-  // Used by the core thread.
-  private long attemptedRevision = -1;
-  private Optional<MonoTime> lastAttempt = Optional.empty();
-
-  FormerNodeKeys(NodeName self, MigrationKeys keys, Executor executor) {
+  FormerNodeKeys(NodeName self, MigrationKeys keys) {
     this.self = self;
     this.keys = keys;
-    this.executor = executor;
   }
 
   public static FormerNodeKeys here(NodeName self) {
     return new FormerNodeKeys(
-        self,
-        MigrationKeys.ofRoot(new LocalStorageHost(AgentSettings.nowhere().commands(), "")),
-        task -> Thread.ofPlatform().daemon().name("ssh-keys").start(task));
+        self, MigrationKeys.ofRoot(new LocalStorageHost(AgentSettings.nowhere().commands(), "")));
   }
 
-  /**
-   * Called by the core thread while this node may act. The record must be recent, because a node
-   * can be added again.
-   */
-  public void tick(Definitions definitions, ClusterRecord record, MonoTime now) {
-    long revision = record.revision().map(Revision::number).orElse(0L);
-    boolean tooEarly =
-        revision == attemptedRevision && now.before(lastAttempt.orElseThrow().plus(RETRY));
-    if (running
-        || revision == completedRevision
-        || tooEarly
-        || EffectiveConfig.inMaintenance(definitions, record)
-        || record.override("maintenance/" + self).isPresent()) {
-      return;
-    }
-    Set<NodeName> removed = new TreeSet<>(record.nodes().keySet());
-    removed.removeAll(definitions.nodes().keySet());
-    if (removed.isEmpty() || isOnLoopback(definitions)) {
-      completedRevision = revision;
-      return;
-    }
-    attemptedRevision = revision;
-    lastAttempt = Optional.of(now);
-    running = true;
-    executor.execute(() -> revoke(removed, revision));
+  public void schedule(DaemonTasks tasks) {
+    PeriodicTask task =
+        tasks.repeatWhile("ssh-keys", RETRY, Urgency.URGENT, this::mayRevoke, this::revoke);
+    tasks.onChange((before, after) -> {
+      if (before.revision() != after.revision()) {
+        task.runSoon();
+      }
+    });
   }
 
-  private void revoke(Set<NodeName> removed, long revision) {
+  /** The record must be recent, because a node can be added again. */
+  private boolean mayRevoke(CoreSnapshot state) {
+    Definitions definitions = state.definitions().orElseThrow();
+    ClusterRecord record = state.record();
+    return state.recent()
+        && !definitions.nodes().keySet().containsAll(record.nodes().keySet())
+        && !EffectiveConfig.inMaintenance(definitions, record)
+        && record.override("maintenance/" + self).isEmpty()
+        && !isOnLoopback(definitions);
+  }
+
+  private void revoke(CoreSnapshot state) throws InterruptedException {
+    long revision = state.revision();
+    if (revision == completedRevision) {
+      return;
+    }
+    Set<NodeName> removed = new TreeSet<>(state.record().nodes().keySet());
+    removed.removeAll(state.definitions().orElseThrow().nodes().keySet());
     try {
       keys.revoke(key -> removed.contains(key.node()))
           .forEach(key ->
@@ -90,10 +79,6 @@ public final class FormerNodeKeys {
     } catch (IOException e) {
       LOG.warn(
           "cannot delete the SSH keys of removed nodes from {}: {}", keys.file(), e.getMessage());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      running = false;
     }
   }
 

@@ -3,12 +3,13 @@ package ha.daemon.runtime.host;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.state.HostProblem;
 import ha.daemon.controller.state.HostProblem.Kind;
+import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.MonoTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the checks of this host and reports changes to the log and the core. Each check has its own
- * thread, because a disk may hang.
+ * task, because a disk may hang.
  */
 public final class HostMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
@@ -29,7 +30,7 @@ public final class HostMonitor implements AutoCloseable {
 
   private final StateDiskCheck disk;
   private final Consumer<CoreEvent> loop;
-  private List<Thread> threads = List.of();
+  private final DescriptorCheck descriptorCheck = new DescriptorCheck();
   private volatile Optional<HostProblem> descriptors = Optional.empty();
   private volatile Optional<HostProblem> boot = Optional.empty();
   private volatile Optional<HostProblem> ledger = Optional.empty();
@@ -48,39 +49,13 @@ public final class HostMonitor implements AutoCloseable {
     return disk.directory();
   }
 
-  public void start() {
-    threads =
-        List.of(
-            Thread.ofPlatform().daemon().name("disk-check").start(this::watchDisk),
-            Thread.ofPlatform().daemon().name("fd-check").start(this::watchDescriptors),
-            Thread.ofPlatform().daemon().name("boot-check").start(this::watchBoot));
-  }
-
-  private void watchDisk() {
-    repeat(DISK_INTERVAL, () -> disk.run(new MonoTime(System.nanoTime())));
-  }
-
-  private void watchBoot() {
+  public void schedule(DaemonTasks tasks) {
+    tasks.repeat("disk-check", DISK_INTERVAL, Urgency.URGENT, () -> disk.run(tasks.now()));
+    tasks.repeat(
+        "fd-check", DESCRIPTOR_INTERVAL, Urgency.URGENT, () -> descriptors = descriptorCheck.run());
     BootCheck check = new BootCheck(Path.of("/"));
     if (check.runsAsService()) {
-      repeat(BOOT_INTERVAL, () -> boot = check.run());
-    }
-  }
-
-  private void watchDescriptors() {
-    try (DescriptorCheck check = new DescriptorCheck()) {
-      repeat(DESCRIPTOR_INTERVAL, () -> descriptors = check.run());
-    }
-  }
-
-  private static void repeat(Duration interval, Runnable check) {
-    try {
-      while (true) {
-        check.run();
-        Thread.sleep(interval);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      tasks.repeat("boot-check", BOOT_INTERVAL, Urgency.DEFERRABLE, () -> boot = check.run());
     }
   }
 
@@ -113,6 +88,6 @@ public final class HostMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    threads.forEach(Thread::interrupt);
+    descriptorCheck.close();
   }
 }

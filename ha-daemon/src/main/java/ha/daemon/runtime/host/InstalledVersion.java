@@ -2,6 +2,8 @@ package ha.daemon.runtime.host;
 
 import ha.api.Product;
 import ha.daemon.api.view.ApiView;
+import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.system.TextFile;
 import java.io.IOException;
 import java.net.URI;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -24,28 +27,22 @@ public final class InstalledVersion {
   private InstalledVersion() {}
 
   /**
-   * Polls on its own thread until interrupted, because the disk may hang.
+   * Polls the version file.
    *
    * @param another called when the installed version changes; empty if it equals the running one
    */
-  public static Thread watch(Consumer<Optional<String>> another) {
-    return Thread.ofPlatform().daemon().name("installed").start(() -> look(another));
-  }
-
-  private static void look(Consumer<Optional<String>> another) {
-    Optional<String> told = Optional.empty();
-    try {
-      while (true) {
-        Optional<String> now = Optional.of(read()).filter(v -> !v.equals(Product.version()));
-        if (!now.equals(told)) {
-          another.accept(now);
-          told = now;
-        }
-        Thread.sleep(BETWEEN_LOOKS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  public static void watch(DaemonTasks tasks, Consumer<Optional<String>> another) {
+    AtomicReference<String> reported = new AtomicReference<>(Product.version());
+    tasks.repeat(
+        "installed",
+        BETWEEN_LOOKS,
+        Urgency.URGENT,
+        () -> {
+          String version = read();
+          if (!version.equals(reported.getAndSet(version))) {
+            another.accept(Optional.of(version).filter(v -> !v.equals(Product.version())));
+          }
+        });
   }
 
   /** The installed version, or the running one if that cannot be read. */

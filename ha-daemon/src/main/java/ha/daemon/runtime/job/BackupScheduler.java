@@ -6,6 +6,8 @@ import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.RunBackup;
 import ha.daemon.call.ApiReply;
+import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.MonoTime;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
@@ -13,11 +15,9 @@ import ha.policy.options.QuartzCron;
 import ha.storage.job.BackupSchedule;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,42 +31,33 @@ final class BackupScheduler {
   private static final Duration RETRY = Duration.ofMinutes(1);
 
   private final Function<JobRequest, ApiReply> start;
-  private final AtomicBoolean busy = new AtomicBoolean();
-  private final Map<VolumeRequest, Postponement> postponed = new ConcurrentHashMap<>();
+  private final Map<VolumeRequest, Postponement> postponed = new HashMap<>();
 
   private record Postponement(MonoTime at, String cause) {}
-
-  // Only the event loop's thread uses this field.
-  private Optional<MonoTime> nextCheck = Optional.empty();
 
   /** {@code start} blocks. */
   BackupScheduler(Function<JobRequest, ApiReply> start) {
     this.start = start;
   }
 
-  void tick(Definitions definitions, ClusterRecord record, MonoTime now) {
-    if (definitions.backup().isEmpty()
-        || nextCheck.filter(now::before).isPresent()
-        || busy.getAndSet(true)) {
-      return;
-    }
-    nextCheck = Optional.of(now.plus(INTERVAL));
-    Thread.startVirtualThread(() -> {
-      try {
-        List<VolumeRequest> due =
-            new BackupSchedule(definitions, record, new QuartzCron()).due(Instant.now());
-        postponed.keySet().retainAll(due);
-        for (VolumeRequest request : due) {
-          if (startsJob(request, now)) {
-            break;
-          }
-        }
-      } catch (RuntimeException e) {
-        LOG.error("Bug: cannot request the scheduled backups", e);
-      } finally {
-        busy.set(false);
+  void schedule(DaemonTasks tasks) {
+    tasks.repeatWhile(
+        "backup-schedule",
+        INTERVAL,
+        Urgency.DEFERRABLE,
+        state -> state.leading() && state.definitions().orElseThrow().backup().isPresent(),
+        state -> check(state.definitions().orElseThrow(), state.record(), tasks.now()));
+  }
+
+  private void check(Definitions definitions, ClusterRecord record, MonoTime now) {
+    List<VolumeRequest> due =
+        new BackupSchedule(definitions, record, new QuartzCron()).due(Instant.now());
+    postponed.keySet().retainAll(due);
+    for (VolumeRequest request : due) {
+      if (startsJob(request, now)) {
+        break;
       }
-    });
+    }
   }
 
   private boolean startsJob(VolumeRequest request, MonoTime now) {

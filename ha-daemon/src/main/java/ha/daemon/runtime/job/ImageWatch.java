@@ -4,9 +4,12 @@ import ha.api.ApiError;
 import ha.api.job.JobMessages;
 import ha.api.job.VolumeRequest;
 import ha.daemon.call.ApiReply;
+import ha.daemon.runtime.loop.CoreSnapshot;
+import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.MonoTime;
 import ha.model.NodeName;
-import ha.model.definition.Definitions;
 import ha.model.job.ImageDetail;
 import ha.model.ledger.ClusterRecord;
 import ha.model.vm.LibraryImage;
@@ -19,10 +22,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -38,48 +38,49 @@ final class ImageWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(30);
   private static final Duration MAX_RETRY = Duration.ofHours(1);
 
+  /** An aborted upload can leave a file behind even if the library is empty. */
+  private static final Duration WITHOUT_IMAGES = Duration.ofMinutes(5);
+
   private record SyncAttempt(MonoTime at, Duration retryAfter) {}
 
   private final NodeName self;
   private final ImageFiles files;
-  private final Executor executor;
   private final Function<JobMessages.JobRequest, ApiReply> start;
-  private final AtomicBoolean running = new AtomicBoolean();
 
   // Used by one check at a time.
   private final Map<LibraryImage, SyncAttempt> attempts = new HashMap<>();
 
-  // Used by the core thread.
-  private List<LibraryImage> seen = List.of();
-  private Optional<MonoTime> next = Optional.empty();
-
-  ImageWatch(
-      NodeName self,
-      ImageFiles files,
-      Executor executor,
-      Function<JobMessages.JobRequest, ApiReply> start) {
+  ImageWatch(NodeName self, ImageFiles files, Function<JobMessages.JobRequest, ApiReply> start) {
     this.self = self;
     this.files = files;
-    this.executor = executor;
     this.start = start;
   }
 
-  /** Called by the core thread, while this node may act and {@code record} is recent. */
-  void tick(Definitions definitions, ClusterRecord record, MonoTime now) {
-    boolean due = next.isEmpty() || !now.before(next.get()) || !record.images().equals(seen);
-    if (due && running.compareAndSet(false, true)) {
-      seen = record.images();
-      next = Optional.of(now.plus(INTERVAL));
-      executor.execute(() -> {
-        try {
-          check(new ImageLibrary(definitions, record), now);
-        } catch (IOException e) {
-          LOG.warn("cannot check the image library: {}", e.toString());
-        } finally {
-          running.set(false);
+  void schedule(DaemonTasks tasks) {
+    PeriodicTask task =
+        tasks.repeatWhile(
+            "images",
+            INTERVAL,
+            Urgency.DEFERRABLE,
+            CoreSnapshot::recent,
+            state -> {
+              try {
+                check(
+                    new ImageLibrary(state.definitions().orElseThrow(), state.record()),
+                    tasks.now());
+              } catch (IOException e) {
+                LOG.warn("cannot check the image library: {}", e.toString());
+              }
+            });
+    tasks.onChange((before, after) -> {
+      List<LibraryImage> images = after.record().images();
+      if (after.recent()) {
+        task.repeatEvery(images.isEmpty() ? WITHOUT_IMAGES : INTERVAL);
+        if (!images.equals(before.record().images())) {
+          task.runSoon();
         }
-      });
-    }
+      }
+    });
   }
 
   private void check(ImageLibrary library, MonoTime now) throws IOException {

@@ -15,9 +15,12 @@ import ha.api.job.JobMessages.StepVerdict;
 import ha.api.job.VolumeRequest;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.core.NodeCore;
 import ha.daemon.runtime.agent.AgentAdapter;
 import ha.daemon.runtime.host.InstalledVersion;
+import ha.daemon.runtime.loop.CoreSnapshot;
+import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -43,21 +46,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs this node's {@link JobWorker}. One thread owns the worker, and each step has another thread.
- * The core thread only hands over the cluster state.
+ * Runs this node's {@link JobWorker}. One task owns the worker, and each step has its own thread.
  */
 public final class JobAdapter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
@@ -68,37 +68,17 @@ public final class JobAdapter implements AutoCloseable {
   private final StorageHost host;
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;
   private final JobRequests requests;
-  private final VolumeReconciler reconciler;
-  private final VmReconciler vms;
   private final BackupHost backups;
-  private final BackupScheduler backupScheduler;
-  private final RestoreTestScheduler testScheduler;
   private final SnapshotWatch snapshots;
-  private final ImageWatch images;
-  private final ExecutorService owner =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          1,
-          TimeUnit.MINUTES,
-          new LinkedBlockingQueue<>(),
-          Thread.ofPlatform().daemon().name("jobs").factory(),
-          new ThreadPoolExecutor.DiscardPolicy());
-
-  // Used by the owner thread.
+  private final DaemonTasks tasks;
+  private final PeriodicTask owner;
+  private final Queue<Runnable> changes = new ConcurrentLinkedQueue<>();
   private final JobWorker worker;
   private final Map<Job.StepId, Thread> steps = new ConcurrentHashMap<>();
   private final Map<ResourceId, MonoTime> scheduleAttempts = new HashMap<>();
-  private List<Job> jobs = List.of();
-  private boolean leader;
 
-  // Used by the core thread.
-  private List<Job> handedOver = List.of();
-  private boolean active;
-  private MonoTime nextPoll = MonoClock.SYSTEM.now();
-  private MonoTime nextScheduleCheck = nextPoll;
-
-  public JobAdapter(NodeConfig config, Function<ApiCall, CompletableFuture<ApiReply>> api) {
+  public JobAdapter(
+      NodeConfig config, DaemonTasks tasks, Function<ApiCall, CompletableFuture<ApiReply>> api) {
     this.self = config.node();
     this.api = api;
     // With the agents' journal, the next daemon kills the tools that this one leaves running.
@@ -110,31 +90,25 @@ public final class JobAdapter implements AutoCloseable {
     BackupCalls backupCalls = new BackupCalls(config, settings.commands(), api);
     this.backups = backupCalls.host();
     this.requests = new JobRequests(self, host, backupCalls, api);
-    this.backupScheduler = new BackupScheduler(request -> requests.start(request, "had@" + self));
-    this.testScheduler =
-        new RestoreTestScheduler(request -> requests.start(request, "had@" + self));
-    this.vms =
-        new VmReconciler(
-            request -> requests.start(request, "had@" + self), Thread::startVirtualThread);
-    this.images =
-        new ImageWatch(
-            self,
-            host.images(),
-            Thread.ofPlatform().daemon().name("images")::start,
-            request -> requests.start(request, "had@" + self));
+    this.tasks = tasks;
     this.worker = new JobWorker(self);
-    this.reconciler =
-        new VolumeReconciler(
-            self,
-            host,
-            pass -> Thread.ofPlatform().daemon().name("drbd-settings").start(pass),
-            this::retryStart);
+    this.owner = tasks.onRequest("jobs", Urgency.URGENT, this::poll);
     this.snapshots =
         new SnapshotWatch(
-            self,
-            new SnapshotKeeper(host, self, MonoClock.SYSTEM),
-            pass -> Thread.ofPlatform().daemon().name("snapshots").start(pass),
-            this::reportLost);
+            self, new SnapshotKeeper(host, self, MonoClock.SYSTEM), tasks, this::reportLost);
+    Function<JobRequest, ApiReply> start = request -> requests.start(request, "had@" + self);
+    new BackupScheduler(start).schedule(tasks);
+    new RestoreTestScheduler(start).schedule(tasks);
+    new VmReconciler(start).schedule(tasks);
+    new ImageWatch(self, host.images(), start).schedule(tasks);
+    new VolumeReconciler(self, host, tasks, this::retryStart).schedule();
+    tasks.repeatWhile(
+        "verify-schedule",
+        Duration.ofMinutes(1),
+        Urgency.DEFERRABLE,
+        state -> state.leading() && !state.record().volumes().isEmpty(),
+        state -> startDueVerification(state.record(), tasks.now()));
+    tasks.onChange(this::changed);
   }
 
   private void reportLost(VolumeRequest.ReportLostSnapshot lost) {
@@ -160,43 +134,32 @@ public final class JobAdapter implements AutoCloseable {
     return requests;
   }
 
-  /** Called by the core thread on each tick. Wakes no thread if there are no jobs or volumes. */
-  public void loopIsAlive(NodeCore core, MonoTime now) {
-    ClusterRecord current = core.controller().record();
-    boolean leads = core.controller().isLeading();
-    core.controller().definitions().ifPresent(requests::use);
-    reconciler.tick(
-        core.mayAct(now) ? core.controller().definitions() : Optional.empty(), current, now);
-    snapshots.tick(current, SnapshotWatch.mayDelete(core, self, now), now);
-    if (core.mayAct(now) && SnapshotKeeper.isRecent(current, self, core.incarnation())) {
-      core.controller().definitions().ifPresent(all -> images.tick(all, current, now));
+  private void changed(CoreSnapshot before, CoreSnapshot after) {
+    after.definitions().ifPresent(requests::use);
+    List<Job> jobs = after.record().jobs();
+    if (jobs.equals(before.record().jobs())) {
+      return;
     }
-    if (!current.jobs().equals(handedOver) || (active && !now.before(nextPoll))) {
-      handedOver = current.jobs();
-      active = handedOver.stream().anyMatch(job -> job.state().isActive());
-      nextPoll = now.plus(POLL);
-      List<Job> runnable = RunnableJobs.on(self, current, core.controller().operations());
-      post(() -> {
-        jobs = runnable;
-        leader = leads;
-      });
+    if (jobs.stream().anyMatch(job -> job.state().isActive())) {
+      owner.repeatEvery(POLL);
+    } else {
+      owner.stopRepeating();
     }
-    if (leads) {
-      core.controller().definitions().ifPresent(all -> vms.tick(all, current, now));
-      core.controller().definitions().ifPresent(all -> backupScheduler.tick(all, current, now));
-      core.controller().definitions().ifPresent(all -> testScheduler.tick(all, current, now));
-    }
-    if (leads && !current.volumes().isEmpty() && !now.before(nextScheduleCheck)) {
-      nextScheduleCheck = now.plus(Duration.ofMinutes(1));
-      owner.execute(() -> startDueVerification(current, now));
-    }
+    owner.runSoon();
   }
 
   private void post(Runnable change) {
-    owner.execute(() -> {
-      change.run();
-      worker.poll(jobs, leader, MonoClock.SYSTEM.now()).forEach(this::carryOut);
-    });
+    changes.add(change);
+    owner.runSoon();
+  }
+
+  private void poll() {
+    do {
+      Optional.ofNullable(changes.poll()).ifPresent(Runnable::run);
+      CoreSnapshot state = tasks.latest();
+      List<Job> jobs = RunnableJobs.on(self, state.record(), state.operations());
+      worker.poll(jobs, state.leading(), tasks.now()).forEach(this::carryOut);
+    } while (!changes.isEmpty() && !Thread.currentThread().isInterrupted());
   }
 
   private void carryOut(WorkerEffect effect) {
@@ -266,7 +229,7 @@ public final class JobAdapter implements AutoCloseable {
         .map(ManagedVolume::name)
         .filter(name -> scheduleAttempts.putIfAbsent(name, now) == null)
         .findFirst()
-        .ifPresent(name -> Thread.startVirtualThread(() -> verify(name)));
+        .ifPresent(this::verify);
   }
 
   private void verify(ResourceId volume) {
@@ -284,8 +247,7 @@ public final class JobAdapter implements AutoCloseable {
   /** The next daemon repeats an interrupted step. */
   @Override
   public void close() {
-    reconciler.stop();
-    owner.shutdownNow();
+    owner.cancel();
     steps.values().forEach(Thread::interrupt);
     snapshots.stop();
   }

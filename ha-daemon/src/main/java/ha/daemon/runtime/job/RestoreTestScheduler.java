@@ -4,10 +4,9 @@ import ha.api.ApiError;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.VolumeRequest.TestRestore;
 import ha.daemon.call.ApiReply;
-import ha.model.MonoTime;
+import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.backup.StoredBackup;
-import ha.model.definition.Definitions;
-import ha.model.ledger.ClusterRecord;
 import ha.policy.options.QuartzCron;
 import ha.storage.job.RestoreTests;
 import java.time.Duration;
@@ -17,33 +16,28 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** On the leader, requests the restore test that is due. Only the core thread calls it. */
+/** On the leader, requests the restore test that is due. */
 final class RestoreTestScheduler {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
   private final Function<JobRequest, ApiReply> start;
-  private Optional<MonoTime> nextCheck = Optional.empty();
 
   /** {@code start} blocks. */
   RestoreTestScheduler(Function<JobRequest, ApiReply> start) {
     this.start = start;
   }
 
-  void tick(Definitions definitions, ClusterRecord record, MonoTime now) {
-    if (definitions.backup().isEmpty() || nextCheck.filter(now::before).isPresent()) {
-      return;
-    }
-    nextCheck = Optional.of(now.plus(INTERVAL));
-    Thread.startVirtualThread(() -> {
-      try {
-        new RestoreTests(record)
-            .due(definitions, new QuartzCron(), Instant.now())
-            .ifPresent(this::request);
-      } catch (RuntimeException e) {
-        LOG.error("Bug: cannot request the scheduled restore test", e);
-      }
-    });
+  void schedule(DaemonTasks tasks) {
+    tasks.repeatWhile(
+        "restore-tests",
+        INTERVAL,
+        Urgency.DEFERRABLE,
+        state -> state.leading() && state.definitions().orElseThrow().backup().isPresent(),
+        state ->
+            new RestoreTests(state.record())
+                .due(state.definitions().orElseThrow(), new QuartzCron(), Instant.now())
+                .ifPresent(this::request));
   }
 
   private void request(StoredBackup backup) {

@@ -3,6 +3,10 @@ package ha.daemon.runtime.job;
 import ha.api.job.VolumeRequest.ReportLostSnapshot;
 import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.core.NodeCore;
+import ha.daemon.runtime.loop.CoreSnapshot;
+import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
@@ -13,7 +17,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -27,69 +30,67 @@ public final class SnapshotWatch {
 
   private final NodeName self;
   private final SnapshotKeeper keeper;
-  private final Executor executor;
+  private final DaemonTasks tasks;
 
-  // A hanging LVM command must not delay a thaw, so each has its own thread.
+  // A hanging LVM command must not delay a thaw, so each has its own task.
   private final RepeatedCheck guests;
   private final RepeatedCheck snapshots;
   private final AtomicBoolean recovered = new AtomicBoolean();
-  private volatile Optional<ClusterRecord> trusted = Optional.empty();
-
-  // Used by the core thread.
-  private ClusterRecord seen = ClusterRecord.EMPTY;
-  private Set<String> wanted = Set.of();
-  private boolean jobActive;
-  private boolean hasVolumes;
+  private volatile boolean jobActive;
+  private volatile Set<String> wanted = Set.of();
 
   SnapshotWatch(
-      NodeName self, SnapshotKeeper keeper, Executor executor, Consumer<ReportLostSnapshot> lost) {
+      NodeName self, SnapshotKeeper keeper, DaemonTasks tasks, Consumer<ReportLostSnapshot> lost) {
     this.self = self;
     this.keeper = keeper;
-    this.executor = executor;
-    guests = new RepeatedCheck(this::checkGuests);
-    snapshots = new RepeatedCheck(() -> keeper.check(() -> trusted, lost));
-    guests.request();
+    this.tasks = tasks;
+    guests = new RepeatedCheck("snapshot-guests", () -> checkGuests() || jobActive);
+    snapshots =
+        new RepeatedCheck(
+            "snapshots", () -> keeper.check(this::trusted, lost) || !wanted.isEmpty());
+    tasks.onChange(this::changed);
   }
 
   /** True if the node may act, and its cluster state lists every snapshot that it must keep. */
   public static boolean mayDelete(NodeCore core, NodeName self, MonoTime now) {
-    ClusterRecord record = core.controller().record();
-    Optional<Definitions> definitions = core.controller().definitions();
+    return mayDelete(CoreSnapshot.of(core, self, false, now), self);
+  }
+
+  private static boolean mayDelete(CoreSnapshot state, NodeName self) {
+    ClusterRecord record = state.record();
+    Optional<Definitions> definitions = state.definitions();
     return !record.volumes().isEmpty()
-        && core.mayAct(now)
-        && SnapshotKeeper.isRecent(record, self, core.incarnation())
+        && state.recent()
         && definitions.isPresent()
         && !EffectiveConfig.inMaintenance(definitions.get(), record)
         && record.override("maintenance/" + self).isEmpty();
   }
 
-  /** Called by the core thread, with the result of {@link #mayDelete}. */
-  void tick(ClusterRecord record, boolean mayDelete, MonoTime now) {
-    boolean changed = mayDelete && trusted.isEmpty();
-    if (!record.position().equals(seen.position())) {
-      seen = record;
-      Set<String> next = SnapshotKeeper.wanted(record, self);
-      changed |= !next.equals(wanted);
-      wanted = next;
-      hasVolumes = record.volumes().stream().anyMatch(volume -> volume.on(self).isPresent());
+  private Optional<ClusterRecord> trusted() {
+    return tasks.current().filter(state -> mayDelete(state, self)).map(CoreSnapshot::record);
+  }
+
+  private void changed(CoreSnapshot before, CoreSnapshot after) {
+    ClusterRecord record = after.record();
+    Set<String> earlier = wanted;
+    if (!record.position().equals(before.record().position())) {
+      wanted = SnapshotKeeper.wanted(record, self);
       jobActive =
           record.jobs().stream()
               .anyMatch(job -> job.state().isActive() && job.plan().snapshot().isPresent());
     }
-    trusted = mayDelete ? Optional.of(record) : Optional.empty();
-    if (jobActive) {
+    // Only a daemon that has started completely may undo the work of its predecessor.
+    if (jobActive || !recovered.get()) {
       guests.request();
     }
-    if (hasVolumes && (changed || !wanted.isEmpty())) {
+    if ((!wanted.equals(earlier) || (mayDelete(after, self) && !mayDelete(before, self)))
+        && record.volumes().stream().anyMatch(volume -> volume.on(self).isPresent())) {
       snapshots.request();
     }
-    guests.startIfDue(now);
-    snapshots.startIfDue(now);
   }
 
   /** The node may keep its VMs while no daemon runs. */
   void stop() {
-    trusted = Optional.empty();
     try {
       keeper.releaseGuests();
     } catch (InterruptedException e) {
@@ -107,45 +108,34 @@ public final class SnapshotWatch {
   /** Runs on request, and then again for as long as it returns true or fails. */
   private final class RepeatedCheck {
     private final Callable<Boolean> check;
-    private final AtomicBoolean requested = new AtomicBoolean();
-    private final AtomicBoolean running = new AtomicBoolean();
-    private volatile int failures;
-    private Optional<MonoTime> last = Optional.empty();
+    private final PeriodicTask task;
+    private volatile MonoTime notBefore = tasks.now();
+    private int failures;
 
-    RepeatedCheck(Callable<Boolean> check) {
+    RepeatedCheck(String name, Callable<Boolean> check) {
       this.check = check;
+      this.task = tasks.onRequest(name, Urgency.URGENT, this::run);
     }
 
     void request() {
-      requested.set(true);
-    }
-
-    void startIfDue(MonoTime now) {
-      Duration interval = failures > 5 ? FAILURE_INTERVAL : INTERVAL;
-      if (requested.get()
-          && (last.isEmpty() || !now.before(last.get().plus(interval)))
-          && running.compareAndSet(false, true)) {
-        requested.set(false);
-        last = Optional.of(now);
-        executor.execute(this::run);
-      }
+      task.runAfter(notBefore.since(tasks.now()));
     }
 
     private void run() {
-      int earlier = failures;
+      notBefore = tasks.now().plus(INTERVAL);
       try {
         if (check.call()) {
           request();
         }
         failures = 0;
       } catch (Exception e) {
-        if (earlier == 0) {
+        if (failures == 0) {
           LOG.warn("cannot check the snapshots: {}", e.toString());
         }
-        failures = earlier + 1;
+        if (++failures > 5) {
+          notBefore = tasks.now().plus(FAILURE_INTERVAL);
+        }
         request();
-      } finally {
-        running.set(false);
       }
     }
   }

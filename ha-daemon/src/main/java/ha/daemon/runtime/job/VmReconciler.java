@@ -4,18 +4,16 @@ import ha.api.ApiError;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.VolumeRequest.ApplyVm;
 import ha.daemon.call.ApiReply;
-import ha.model.MonoTime;
+import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.ResourceId;
-import ha.model.definition.Definitions;
-import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.Revision;
 import ha.storage.job.VmJobs;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,37 +24,27 @@ final class VmReconciler {
   private static final Duration INTERVAL = Duration.ofSeconds(30);
 
   private final Function<JobRequest, ApiReply> start;
-  private final Executor executor;
-  private final AtomicBoolean busy = new AtomicBoolean();
-  private final Map<ResourceId, String> logged = new ConcurrentHashMap<>();
+  private final Map<ResourceId, String> logged = new HashMap<>();
 
-  // Only the event loop's thread uses these fields.
-  private long checkedRevision;
-  private Optional<MonoTime> nextCheck = Optional.empty();
-
-  /** {@code start} blocks, so {@code executor} calls it. */
-  VmReconciler(Function<JobRequest, ApiReply> start, Executor executor) {
+  /** {@code start} blocks. */
+  VmReconciler(Function<JobRequest, ApiReply> start) {
     this.start = start;
-    this.executor = executor;
   }
 
-  void tick(Definitions definitions, ClusterRecord record, MonoTime now) {
-    Revision revision = record.revision().orElse(null);
-    if (revision == null
-        || definitions.vms().isEmpty()
-        || (revision.number() == checkedRevision && nextCheck.filter(now::before).isPresent())
-        || busy.getAndSet(true)) {
-      return;
-    }
-    checkedRevision = revision.number();
-    nextCheck = Optional.of(now.plus(INTERVAL));
-    executor.execute(() -> {
-      try {
-        new VmJobs(record).due(definitions).forEach(vm -> request(vm, revision));
-      } catch (RuntimeException e) {
-        LOG.error("Bug: cannot request the jobs for the section 'vms'", e);
-      } finally {
-        busy.set(false);
+  void schedule(DaemonTasks tasks) {
+    PeriodicTask task =
+        tasks.repeatWhile(
+            "vm-jobs",
+            INTERVAL,
+            Urgency.DEFERRABLE,
+            state -> state.leading() && !state.definitions().orElseThrow().vms().isEmpty(),
+            state ->
+                new VmJobs(state.record())
+                    .due(state.definitions().orElseThrow())
+                    .forEach(vm -> request(vm, state.record().revision().orElseThrow())));
+    tasks.onChange((before, after) -> {
+      if (before.revision() != after.revision()) {
+        task.runSoon();
       }
     });
   }

@@ -2,6 +2,10 @@ package ha.daemon.runtime.job;
 
 import ha.api.Replica;
 import ha.daemon.controller.plan.EffectiveConfig;
+import ha.daemon.runtime.loop.CoreSnapshot;
+import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -22,9 +26,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -42,71 +43,52 @@ final class VolumeReconciler {
 
   private final NodeName self;
   private final StorageHost host;
-  private final Executor executor;
+  private final DaemonTasks tasks;
   private final Consumer<ResourceId> fileRestored;
-  private final AtomicBoolean running = new AtomicBoolean();
-  private volatile Optional<DesiredVolumes> latest = Optional.empty();
-
-  // Used by the core thread.
-  private Optional<MonoTime> lastPass = Optional.empty();
-  private ClusterRecord lastRecord = ClusterRecord.EMPTY;
+  private volatile MonoTime nextPass;
 
   // Used by one pass at a time; the keys are volume IDs.
   private final Map<String, AppliedSettings> applied = new HashMap<>();
   private final Map<String, String> warnings = new HashMap<>();
 
-  private record DesiredVolumes(Definitions definitions, ClusterRecord record) {}
-
   private record AppliedSettings(ResyncRates rates, Replica replica) {}
 
   VolumeReconciler(
-      NodeName self, StorageHost host, Executor executor, Consumer<ResourceId> fileRestored) {
+      NodeName self, StorageHost host, DaemonTasks tasks, Consumer<ResourceId> fileRestored) {
     this.self = self;
     this.host = host;
-    this.executor = executor;
+    this.tasks = tasks;
+    this.nextPass = tasks.now();
     this.fileRestored = fileRestored;
   }
 
-  /** Called by the core thread. {@code definitions} is empty while this node may not act. */
-  void tick(Optional<Definitions> definitions, ClusterRecord record, MonoTime now) {
-    if (definitions.isEmpty() || record.volumes().isEmpty()) {
-      latest = Optional.empty();
-      return;
-    }
-    DesiredVolumes desired = new DesiredVolumes(definitions.get(), record);
-    latest = Optional.of(desired);
-    Duration interval =
-        record.position().equals(lastRecord.position()) ? MAX_INTERVAL : MIN_INTERVAL;
-    if ((lastPass.isEmpty() || !now.before(lastPass.get().plus(interval)))
-        && running.compareAndSet(false, true)) {
-      lastPass = Optional.of(now);
-      lastRecord = record;
-      executor.execute(() -> run(desired));
-    }
-  }
-
-  void stop() {
-    latest = Optional.empty();
-  }
-
-  private void run(DesiredVolumes desired) {
-    try {
-      for (ManagedVolume volume : desired.record().volumes()) {
-        if (mayChange(volume)) {
-          update(volume, desired);
-        }
+  /** The task is urgent, because a start needs the file and a resynchronization the rates. */
+  void schedule() {
+    PeriodicTask task =
+        tasks.repeatWhile(
+            "drbd-settings", MAX_INTERVAL, Urgency.URGENT, VolumeReconciler::isNeeded, this::run);
+    tasks.onChange((before, after) -> {
+      if (isNeeded(after) && !after.record().position().equals(before.record().position())) {
+        task.runAfter(nextPass.since(tasks.now()));
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (RuntimeException e) {
-      LOG.error("Bug: the update of the DRBD settings failed with an exception", e);
-    } finally {
-      running.set(false);
+    });
+  }
+
+  private static boolean isNeeded(CoreSnapshot state) {
+    return state.mayAct() && state.definitions().isPresent() && !state.record().volumes().isEmpty();
+  }
+
+  private void run(CoreSnapshot desired) throws InterruptedException {
+    nextPass = tasks.now().plus(MIN_INTERVAL);
+    for (ManagedVolume volume : desired.record().volumes()) {
+      if (mayChange(volume)) {
+        update(volume, desired);
+      }
     }
   }
 
-  private void update(ManagedVolume volume, DesiredVolumes desired) throws InterruptedException {
-    ResyncRates rates = ResyncRates.of(desired.definitions());
+  private void update(ManagedVolume volume, CoreSnapshot desired) throws InterruptedException {
+    ResyncRates rates = ResyncRates.of(desired.definitions().orElseThrow());
     DrbdSettings settings = new DrbdSettings(host, self, rates);
     Replica replica = Replica.of(desired.record().attributes(), volume.name(), self).orElse(null);
     try {
@@ -136,7 +118,7 @@ final class VolumeReconciler {
 
   /** A job that only waits for a resynchronization needs the rates and the order to be applied. */
   private boolean mayChange(ManagedVolume volume) {
-    DesiredVolumes now = latest.orElse(null);
+    CoreSnapshot now = tasks.current().filter(VolumeReconciler::isNeeded).orElse(null);
     return now != null
         && volume.complete()
         && volume.on(self).isPresent()
@@ -152,14 +134,15 @@ final class VolumeReconciler {
         .filter(job -> job.state().isActive() && job.plan().uses(volume.name()));
   }
 
-  private boolean inMaintenance(DesiredVolumes now, ResourceId volume) {
-    Definitions effective = EffectiveConfig.apply(now.definitions(), now.record(), Instant.now());
+  private boolean inMaintenance(CoreSnapshot now, ResourceId volume) {
+    Definitions definitions = now.definitions().orElseThrow();
+    Definitions effective = EffectiveConfig.apply(definitions, now.record(), Instant.now());
     Stream<List<AttributeSet>> options =
         effective.resources().values().stream()
             .filter(top -> top.primitives().stream().anyMatch(part -> part.id().equals(volume)))
             .flatMap(top -> top.withParts().stream())
             .map(ResourceDefinition::options);
-    return EffectiveConfig.inMaintenance(now.definitions(), now.record())
+    return EffectiveConfig.inMaintenance(definitions, now.record())
         || now.record().override("maintenance/" + self).isPresent()
         || Stream.concat(options, Stream.of(effective.resourceDefaults()))
             .anyMatch(sets ->

@@ -2,6 +2,7 @@ package ha.daemon.runtime.loop;
 
 import ha.api.ApiError;
 import ha.api.RequestError;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEffect;
@@ -40,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * arrive, the loop therefore sleeps until its own heartbeat is due. It then processes the received
  * heartbeats with their arrival times.
  */
-public final class Loop {
+public final class Loop implements ViewSource {
   private static final Logger LOG = LoggerFactory.getLogger("had");
 
   /** The queue length at which peer messages are dropped. Peers resend them. */
@@ -62,7 +63,7 @@ public final class Loop {
   private final InstantSource wall;
   private final BiConsumer<NodeCore, MonoTime> alive;
 
-  /** An empty value only wakes the loop, for an API event or a deferred heartbeat. */
+  /** An empty value only wakes the loop, for an API event, a view or a deferred heartbeat. */
   private final BlockingQueue<Optional<CoreEvent>> queue = new LinkedBlockingQueue<>();
 
   /** API events. They alternate with other events, so load cannot starve them. */
@@ -70,6 +71,8 @@ public final class Loop {
 
   /** The heartbeats that arrived while the loop was idle. */
   private final Queue<Arrival> unhurried = new ConcurrentLinkedQueue<>();
+
+  private final Queue<BlockingQueue<ApiView>> viewers = new ConcurrentLinkedQueue<>();
 
   private record Arrival(CoreEvent beat, MonoTime at) {}
 
@@ -149,6 +152,20 @@ public final class Loop {
     var _ = answer.whenComplete((reply, failure) -> calls.remove(number));
     post(new CoreEvent.Called(number, call));
     return answer;
+  }
+
+  @Override
+  public ApiView view() throws InterruptedException {
+    BlockingQueue<ApiView> answer = new LinkedBlockingQueue<>();
+    viewers.add(answer);
+    queue.add(Optional.empty());
+    while (!stopped) {
+      ApiView view = answer.poll(1, TimeUnit.SECONDS);
+      if (view != null) {
+        return view;
+      }
+    }
+    throw new InterruptedException("the main loop has stopped");
   }
 
   public void answer(CoreEffect.Answer answer) {
@@ -242,6 +259,10 @@ public final class Loop {
       step(core, question, now());
     }
     event.ifPresent(e -> step(core, e, now()));
+    BlockingQueue<ApiView> viewer = viewers.poll();
+    if (viewer != null) {
+      viewer.add(core.situation());
+    }
   }
 
   private void step(NodeCore core, CoreEvent event, MonoTime now) {

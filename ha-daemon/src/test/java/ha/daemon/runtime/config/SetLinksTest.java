@@ -11,7 +11,6 @@ import ha.membership.ledger.DirectoryDisk;
 import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.LedgerStore;
 import ha.membership.ledger.LogEntry;
-import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
@@ -23,7 +22,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,12 +146,11 @@ final class SetLinksTest {
                           "",
                           Optional.empty(),
                           List.of())));
-            },
-            Runnable::run);
+            });
     String newer = YAML + "resources: {web: {agent: dummy}}\n";
 
-    correction.tick(revision(1, YAML), second(0));
-    correction.tick(revision(2, newer), second(2));
+    correction.correct(revision(1, YAML));
+    correction.correct(revision(2, newer));
 
     assertThat(applied).hasSize(2);
     ApplyRequest last = applied.getLast();
@@ -161,16 +158,12 @@ final class SetLinksTest {
     assertThat(last.yaml()).contains("[127.1.0.1]} # rack 1", "[127.1.0.2]", "web:");
     assertThat(directory.resolve("link-overrides")).exists();
 
-    correction.tick(revision(3, last.yaml()), second(4));
+    correction.correct(revision(3, last.yaml()));
     assertThat(applied).hasSize(2);
     assertThat(directory.resolve("link-overrides")).doesNotExist();
   }
 
-  private static Optional<Revision> revision(long number, String yaml) {
-    return Optional.of(new Revision(number, Instant.EPOCH, yaml, "root@alice", ""));
-  }
-
-  private static MonoTime second(long seconds) {
-    return new MonoTime(Duration.ofSeconds(seconds).toNanos());
+  private static Revision revision(long number, String yaml) {
+    return new Revision(number, Instant.EPOCH, yaml, "root@alice", "");
   }
 }

@@ -3,8 +3,8 @@ package ha.daemon.runtime.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentSettings;
+import ha.daemon.runtime.loop.VirtualTasks;
 import ha.model.Incarnation;
-import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.Definitions;
@@ -38,13 +38,14 @@ final class FormerNodeKeysTest {
   private Path file;
   private FormerNodeKeys keys;
   private ClusterRecord record = ClusterRecord.EMPTY;
-  private MonoTime now = new MonoTime(0);
+  private final VirtualTasks daemon = new VirtualTasks();
 
   @BeforeEach
   void bobIsAMember() throws IOException {
     file = Files.writeString(directory.resolve("authorized_keys"), ALL);
     var host = new LocalStorageHost(AgentSettings.nowhere().commands(), "");
-    keys = new FormerNodeKeys(ALICE, new MigrationKeys(host, file.toString()), Runnable::run);
+    keys = new FormerNodeKeys(ALICE, new MigrationKeys(host, file.toString()));
+    keys.schedule(daemon.tasks);
     Incarnation first = new Incarnation(1);
     var members = new TreeMap<>(Map.of(ALICE, first, new NodeName("bob"), first));
     commit(new LedgerEntry.TermBegan(Instant.EPOCH, new Term(1), ALICE, members));
@@ -65,8 +66,7 @@ final class FormerNodeKeysTest {
     assertThat(file).hasContent(ALL);
 
     Files.move(obstacle, directory.resolve("elsewhere"));
-    now = now.plus(Duration.ofMinutes(1));
-    keys.tick(definitions(), record, now);
+    daemon.pass(Duration.ofMinutes(1));
     assertThat(file).hasContent(OTHERS);
   }
 
@@ -93,7 +93,7 @@ final class FormerNodeKeysTest {
   private void configure(String nodes) {
     String yaml = "cluster: {name: test, fencing: false}\nnodes: {" + nodes + "}\n";
     commit(new LedgerEntry.DefinitionsApplied(Instant.EPOCH, yaml, "root", ""));
-    keys.tick(definitions(), record, now);
+    daemon.publish(definitions(), record);
   }
 
   private Definitions definitions() {

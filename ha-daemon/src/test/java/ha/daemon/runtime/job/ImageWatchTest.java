@@ -2,12 +2,11 @@ package ha.daemon.runtime.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.agents.command.MonoClock;
 import ha.api.job.JobMessages;
 import ha.api.job.VolumeRequest;
 import ha.daemon.call.ApiReply;
+import ha.daemon.runtime.loop.VirtualTasks;
 import ha.model.Incarnation;
-import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.Definitions;
@@ -52,21 +51,19 @@ final class ImageWatchTest {
 
   private final List<VolumeRequest> requests = new ArrayList<>();
   private final ImageFiles files;
-  private final ImageWatch watch;
+  private final VirtualTasks daemon = new VirtualTasks();
   private ClusterRecord record = ClusterRecord.EMPTY;
-  private MonoTime now = MonoClock.SYSTEM.now();
 
   ImageWatchTest(@TempDir Path directory) {
     files = new ImageFiles(directory, 0);
-    watch =
-        new ImageWatch(
+    new ImageWatch(
             BOB,
             files,
-            Runnable::run,
             job -> {
               requests.add(job.request());
               return ApiReply.ok(new JobMessages.JobAnswer(Optional.empty(), "", List.of()));
-            });
+            })
+        .schedule(daemon.tasks);
   }
 
   @Test
@@ -130,9 +127,7 @@ final class ImageWatchTest {
   }
 
   private void pass(Duration time) {
-    for (long second = 0; second < time.toSeconds(); second++) {
-      watch.tick(DEFINITIONS, record, now);
-      now = now.plus(Duration.ofSeconds(1));
-    }
+    daemon.publish(DEFINITIONS, record);
+    daemon.pass(time);
   }
 }

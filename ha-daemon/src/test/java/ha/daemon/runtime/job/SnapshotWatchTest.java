@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
-import ha.model.MonoTime;
+import ha.daemon.runtime.loop.CoreSnapshot;
+import ha.daemon.runtime.loop.VirtualTasks;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
+import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
+import ha.model.yaml.YamlReader;
 import ha.storage.host.StorageHost;
 import ha.storage.snapshot.SnapshotKeeper;
 import java.time.Duration;
@@ -43,6 +46,10 @@ class SnapshotWatchTest {
       ClusterRecord.EMPTY.apply(
           new Position(Term.NONE, 1),
           new LedgerEntry.VolumeChanged(Instant.EPOCH, VOLUME.name(), Optional.of(VOLUME)));
+  private static final Definitions DEFINITIONS =
+      YamlReader.definitionsIn(
+              "test", "cluster: {name: test, fencing: false}\nnodes: {alice: {links: [10.0.0.1]}}")
+          .orElseThrow();
   private static final String FORGOTTEN =
       """
       {"vg_name": "ha", "lv_name": "web_hasnap_1", "origin": "web", "lv_attr": "sri-a-s---",
@@ -52,10 +59,20 @@ class SnapshotWatchTest {
   private final List<String> commands = new ArrayList<>();
   private final Map<String, String> files = new TreeMap<>();
   private String rows = "";
-  private MonoTime now = new MonoTime(0);
-  private final SnapshotWatch watch =
-      new SnapshotWatch(
-          ALICE, new SnapshotKeeper(new LvmHost(), ALICE, () -> now), Runnable::run, _ -> {});
+  private final VirtualTasks daemon = new VirtualTasks();
+
+  SnapshotWatchTest() {
+    SnapshotKeeper keeper = new SnapshotKeeper(new LvmHost(), ALICE, daemon.tasks::now);
+    var _ = new SnapshotWatch(ALICE, keeper, daemon.tasks, _ -> {});
+  }
+
+  @Test
+  void deletesNothingAfterTheLeaseHasExpired() {
+    rows = FORGOTTEN;
+    daemon.lease = false;
+    tick(true);
+    assertThat(commands).contains("lvs").doesNotContain("lvremove");
+  }
 
   @Test
   void deletesAForgottenSnapshotOnlyWithARecentStateAndThenStartsNoMorePrograms() {
@@ -79,15 +96,27 @@ class SnapshotWatchTest {
         {"snapshot": "1", "sinceNanos": 0, "vm": "web", "xen": false, "domain": 7, "frozen": true,
          "paused": true}
         """);
-    watch.tick(ClusterRecord.EMPTY, false, now);
+    daemon.tasks.publish(
+        new CoreSnapshot(
+            ClusterRecord.EMPTY,
+            Optional.empty(),
+            Term.NONE,
+            1,
+            false,
+            false,
+            false,
+            false,
+            false,
+            List.of()));
+    daemon.scheduler.runDue();
 
     assertThat(commands).containsExactly("lvchange", "list", "resume", "domfsthaw");
     assertThat(files).isEmpty();
   }
 
   private void tick(boolean mayDelete) {
-    now = now.plus(Duration.ofMinutes(1));
-    watch.tick(RECORD, mayDelete, now);
+    daemon.tasks.publish(VirtualTasks.leader(DEFINITIONS, RECORD, mayDelete, false));
+    daemon.pass(Duration.ofMinutes(1));
   }
 
   private final class LvmHost implements StorageHost {

@@ -2,11 +2,10 @@ package ha.daemon.runtime.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.agents.command.MonoClock;
 import ha.api.ApiError.Kind;
 import ha.api.job.VolumeError;
 import ha.daemon.call.ApiReply;
-import ha.model.MonoTime;
+import ha.daemon.runtime.loop.VirtualTasks;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
@@ -29,21 +28,19 @@ final class VmReconcilerTest {
   void asksAfterEachRevisionAndRetriesSlowly() {
     List<String> reasons = new ArrayList<>();
     VmReconciler reconciler =
-        new VmReconciler(
-            request -> {
-              reasons.add(request.reason());
-              return ApiReply.failed(
-                  Kind.REFUSED, VolumeError.VOLUME_NODE_UNAVAILABLE, "bob is offline");
-            },
-            Runnable::run);
+        new VmReconciler(request -> {
+          reasons.add(request.reason());
+          return ApiReply.failed(
+              Kind.REFUSED, VolumeError.VOLUME_NODE_UNAVAILABLE, "bob is offline");
+        });
     Definitions definitions = YamlReader.definitionsIn("test", YAML).orElseThrow();
     ClusterRecord first = applied(ClusterRecord.EMPTY, "anna");
-    MonoTime now = MonoClock.SYSTEM.now();
+    VirtualTasks daemon = new VirtualTasks();
+    reconciler.schedule(daemon.tasks);
 
-    for (int second = 0; second < 40; second++) {
-      reconciler.tick(definitions, first, now.plus(Duration.ofSeconds(second)));
-    }
-    reconciler.tick(definitions, applied(first, "ben"), now.plus(Duration.ofSeconds(40)));
+    daemon.publish(definitions, first);
+    daemon.pass(Duration.ofSeconds(40));
+    daemon.publish(definitions, applied(first, "ben"));
 
     assertThat(reasons)
         .containsExactly("revision 1 by anna", "revision 1 by anna", "revision 2 by ben");

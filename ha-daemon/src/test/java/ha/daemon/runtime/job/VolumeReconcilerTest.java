@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
-import ha.model.MonoTime;
+import ha.daemon.runtime.loop.VirtualTasks;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.JobAction;
@@ -51,10 +51,12 @@ final class VolumeReconcilerTest {
       """;
 
   private final List<String> commands = new ArrayList<>();
-  private final VolumeReconciler reconciler =
-      new VolumeReconciler(ALICE, new OneFileHost(), Runnable::run, _ -> {});
+  private final VirtualTasks daemon = new VirtualTasks();
   private String file = new DrbdConfigFile(VOLUME, false).withFencing("handler");
-  private MonoTime now = new MonoTime(0);
+
+  VolumeReconcilerTest() {
+    new VolumeReconciler(ALICE, new OneFileHost(), daemon.tasks, _ -> {}).schedule();
+  }
 
   @Test
   void appliesTheRatesAndThenStartsNoMorePrograms() {
@@ -96,9 +98,8 @@ final class VolumeReconcilerTest {
     for (LedgerEntry entry : entries) {
       record = record.apply(record.position(), entry);
     }
-    now = now.plus(Duration.ofMinutes(1));
-    reconciler.tick(
-        Optional.of(YamlReader.definitionsIn("cluster.yaml", YAML).orElseThrow()), record, now);
+    daemon.publish(YamlReader.definitionsIn("cluster.yaml", YAML).orElseThrow(), record);
+    daemon.pass(Duration.ofMinutes(1));
   }
 
   private static LedgerEntry job(JobAction action) {
