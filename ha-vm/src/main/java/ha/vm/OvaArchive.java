@@ -13,8 +13,9 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -29,14 +30,29 @@ public final class OvaArchive {
   private static final int MAX_HEADER_BYTES = 16 << 10;
   private static final int BUFFER_BYTES = 256 << 10;
   private static final Pattern PAX_RECORD = Pattern.compile("(?m)^\\d{1,6} (path|size)=(.*)$");
-  private static final Pattern CHECKSUM =
-      Pattern.compile("(?m)^SHA(1|256|512) ?\\((.{1,255})\\) ?= ?(\\p{XDigit}{40,128})\\h*$");
 
-  /** Reads the archive. */
+  /** OpenSSL 3 writes SHA2-256 for SHA256. */
+  private static final Pattern CHECKSUM =
+      Pattern.compile(
+          "(?i)SHA(?:2?-)?(1|224|256|384|512)\\h*\\((.{1,255})\\)\\h*=\\h*(\\p{XDigit}{40,128})");
+
+  /** Reads an archive or an image. */
   @FunctionalInterface
   public interface ArchiveReader {
     /** Fills the rest of the buffer. */
     void read(ByteBuffer target, long position) throws IOException;
+
+    /** Reads the part of the file that starts at this offset. */
+    static ArchiveReader of(FileChannel file, long offset) {
+      return (target, position) -> {
+        long start = offset + position - target.position();
+        while (target.hasRemaining()) {
+          if (file.read(target, start + target.position()) < 0) {
+            throw new IOException("the file has become shorter");
+          }
+        }
+      };
+    }
   }
 
   /** The place of a file's content in the archive, in bytes. */
@@ -53,16 +69,7 @@ public final class OvaArchive {
 
   /** The caller keeps the channel open while it uses the archive. */
   public static OvaArchive open(FileChannel file) throws IOException, InvalidVmException {
-    return open(
-        (target, position) -> {
-          long start = position - target.position();
-          while (target.hasRemaining()) {
-            if (file.read(target, start + target.position()) < 0) {
-              throw new IOException("the file has become shorter");
-            }
-          }
-        },
-        file.size());
+    return open(ArchiveReader.of(file, 0), file.size());
   }
 
   public static OvaArchive open(ArchiveReader reader, long length)
@@ -217,24 +224,41 @@ public final class OvaArchive {
   /**
    * Reads every file that the manifest lists, and compares its checksum.
    *
-   * @return false if the archive has no checksums
+   * @return false if the archive has no manifest
    */
   public boolean verify() throws IOException, InvalidVmException {
-    String manifest = names().stream().filter(name -> name.endsWith(".mf")).findFirst().orElse("");
-    List<MatchResult> lines =
-        manifest.isEmpty() ? List.of() : CHECKSUM.matcher(text(manifest)).results().toList();
-    if (lines.size() > members.size()) {
+    List<String> manifests =
+        names().stream().filter(name -> name.toLowerCase(Locale.ROOT).endsWith(".mf")).toList();
+    for (String manifest : manifests) {
+      verify(manifest);
+    }
+    return !manifests.isEmpty();
+  }
+
+  private void verify(String manifest) throws IOException, InvalidVmException {
+    List<Matcher> lines =
+        text(manifest)
+            .lines()
+            .map(String::trim)
+            .filter(line -> !line.isEmpty())
+            .limit(members.size() + 1L)
+            .map(CHECKSUM::matcher)
+            .toList();
+    if (lines.isEmpty() || !lines.stream().allMatch(Matcher::matches)) {
+      throw new InvalidVmException(
+          "it has a manifest that cannot be read: %s must consist of lines such as SHA256(FILE)= CHECKSUM"
+              .formatted(manifest));
+    } else if (lines.size() > members.size()) {
       throw new InvalidVmException(
           "it has fewer files than its manifest, so it is incomplete or truncated");
     }
-    for (MatchResult line : lines) {
+    for (Matcher line : lines) {
       if (!checksum("SHA-" + line.group(1), member(beside(manifest, line.group(2))))
           .equalsIgnoreCase(line.group(3))) {
         throw new InvalidVmException(
             "it is damaged: the checksum of " + line.group(2) + " differs from the manifest");
       }
     }
-    return !lines.isEmpty();
   }
 
   private String checksum(String algorithm, OvaMember member) throws IOException {

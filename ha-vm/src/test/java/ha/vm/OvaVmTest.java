@@ -200,6 +200,26 @@ final class OvaVmTest {
         .hasMessageContaining("checksum of disk1.vmdk differs");
   }
 
+  @ParameterizedTest
+  @CsvSource({"SHA2-256, shop.mf", "sha256, SHOP.MF"})
+  void verifiesOtherSpellings(String algorithm, String manifest) throws Exception {
+    shell(
+        "sha256sum --tag disk1.vmdk | sed 's/SHA256 /%s/; s/$/\\r\\n/' >%s"
+            .formatted(algorithm, manifest));
+    assertThat(verify(pack(manifest))).isTrue();
+
+    shell("echo x >>disk1.vmdk");
+    assertThatThrownBy(() -> verify(pack(manifest))).hasMessageContaining("disk1.vmdk differs");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "md5sum --tag disk1.vmdk", "sha1sum --tag shop.ovf disk1.vmdk | head -c 80"})
+  void refusesAManifestThatCannotBeRead(String command) throws Exception {
+    shell(command + " >shop.mf");
+
+    assertThatThrownBy(() -> verify(pack("shop.mf"))).hasMessageContaining("cannot be read");
+  }
+
   @Test
   void anImageDoesNotNeedAValidCapacity() throws Exception {
     describe(sample("vmware").replace("ovf:capacity=\"40\"", "ovf:capacity=\"${size}\""));

@@ -22,6 +22,7 @@ public final class FuzzTargets {
               Map.entry("crm", ImportTarget::crm),
               Map.entry("heartbeat", ImportTarget::heartbeat),
               Map.entry("http", HttpTarget::new),
+              Map.entry("image", ImageTarget::new),
               Map.entry("ipmi", IpmiTarget::new),
               Map.entry("json", JsonTarget::new),
               Map.entry("keepalived", ImportTarget::keepalived),

@@ -6,12 +6,16 @@ import ha.api.job.VolumeRequest;
 import ha.model.NodeName;
 import ha.model.vm.DiskImage;
 import ha.model.vm.LibraryImage;
+import ha.storage.image.ImageCompleteness;
+import ha.storage.image.IncompleteImageException;
+import ha.vm.OvaArchive;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,37 +35,46 @@ record ImageInspector(StorageTools tools, NodeName node) {
         && add.node().equals(node)
         && LibraryImage.isName(add.name())
         && add.path().filter(path -> path.startsWith("/")).isPresent()) {
-      file = Optional.of(inspect(Path.of(add.path().get()), add.name()));
+      file = Optional.of(inspect(Path.of(add.path().get()), add.name(), ImageTools.PREVIEW_LIMIT));
     }
     return new HostInventory.LibraryFacts(tools.host().images().freeBytes(), file);
   }
 
   /** Reports the file's size, not the virtual disk's. {@code name} determines the format. */
   VmHost.InspectedImage inspect(Path file, String name) throws IOException, InterruptedException {
+    return inspect(file, name, ImageTools.NO_LIMIT);
+  }
+
+  private VmHost.InspectedImage inspect(Path file, String name, Duration limit)
+      throws IOException, InterruptedException {
     if (!Files.isRegularFile(file)) {
       return unusable(Files.exists(file) ? "it is not a regular file" : "it does not exist");
     }
     long bytes = Files.size(file);
     Optional<DiskImage.ImageFormat> format = DiskImage.ImageFormat.named(LibraryImage.format(name));
     if (format.isEmpty()) {
-      return isIso(file)
-          ? new VmHost.InspectedImage(bytes, Optional.empty())
-          : unusable("it is not an ISO 9660 or UDF image");
+      return inspectIso(file);
     }
     if (!tools.host().hasProgram("qemu-img")) {
       return unusable("it cannot be checked without the package qemu-utils");
     }
     VmHost.InspectedImage disk =
-        new ImageTools(tools, new DiskImage(node, file.toString(), format.get())).inspect();
+        new ImageTools(tools, new DiskImage(node, file.toString(), format.get())).inspect(limit);
     return new VmHost.InspectedImage(bytes, disk.obstacle(), disk.warning());
   }
 
-  private static boolean isIso(Path file) throws IOException {
+  private static VmHost.InspectedImage inspectIso(Path file) throws IOException {
     ByteBuffer identifier = ByteBuffer.allocate(5);
     try (FileChannel channel = FileChannel.open(file)) {
       channel.read(identifier, ISO_IDENTIFIER_OFFSET);
+      if (!ISO_IDENTIFIERS.contains(new String(identifier.array(), StandardCharsets.ISO_8859_1))) {
+        return unusable("it is not an ISO 9660 or UDF image");
+      }
+      ImageCompleteness.checkIso(OvaArchive.ArchiveReader.of(channel, 0), channel.size());
+      return new VmHost.InspectedImage(channel.size(), Optional.empty());
+    } catch (IncompleteImageException e) {
+      return unusable(e.getMessage());
     }
-    return ISO_IDENTIFIERS.contains(new String(identifier.array(), StandardCharsets.ISO_8859_1));
   }
 
   private static VmHost.InspectedImage unusable(String reason) {

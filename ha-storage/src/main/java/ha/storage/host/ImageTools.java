@@ -4,6 +4,8 @@ import ha.api.job.VmHost.InspectedImage;
 import ha.model.json.Json;
 import ha.model.vm.DiskImage;
 import ha.storage.host.StorageTools.StorageTask;
+import ha.storage.image.ImageCompleteness;
+import ha.storage.image.IncompleteImageException;
 import ha.vm.InvalidVmException;
 import ha.vm.OvaArchive;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Inspects and copies a disk image with {@code qemu-img}. */
 record ImageTools(StorageTools tools, DiskImage image) {
+  /** A request has a time limit, but the tables of a huge image can take minutes to read. */
+  static final Duration PREVIEW_LIMIT = Duration.ofSeconds(2);
+
+  static final Duration NO_LIMIT = ChronoUnit.FOREVER.getDuration();
+
   private static final long CHUNK_BYTES = 256L << 20;
   private static final Duration CHUNK_TIMEOUT = Duration.ofMinutes(30);
 
@@ -44,8 +52,16 @@ record ImageTools(StorageTools tools, DiskImage image) {
           Map.entry("28b52ffd", "a zstd file" + UNPACK),
           Map.entry("504b0304", "a ZIP archive" + UNPACK));
 
-  /** An image that refers to another file could copy the host's secrets into the guest. */
   InspectedImage inspect() throws InterruptedException {
+    return inspect(PREVIEW_LIMIT);
+  }
+
+  /**
+   * An image that refers to another file could copy the host's secrets into the guest.
+   *
+   * @param limit the time for reading the image's tables; {@link #copyAll} reads all of them
+   */
+  InspectedImage inspect(Duration limit) throws InterruptedException {
     try {
       if (!tools.succeeds("test", "-e", image.path())) {
         return new InspectedImage(0, Optional.of("it does not exist"));
@@ -58,6 +74,10 @@ record ImageTools(StorageTools tools, DiskImage image) {
             0, Optional.of("it is mounted, or in use by a VM or another program"));
       }
       String source = image.member().isPresent() ? json(source()) : image.path();
+      Optional<String> missing = missingData(limit);
+      if (missing.isPresent()) {
+        return new InspectedImage(0, missing);
+      }
       Map<?, ?> info =
           StorageTools.json(
               tools.query(
@@ -68,6 +88,28 @@ record ImageTools(StorageTools tools, DiskImage image) {
           bytes, bytes == 0 ? Optional.of("it is empty") : obstacle(info), formatWarning());
     } catch (IOException e) {
       return new InspectedImage(0, Optional.of("it cannot be read: " + e.getMessage()));
+    }
+  }
+
+  private Optional<String> missingData(Duration limit) throws IOException, InterruptedException {
+    Path path = Path.of(image.path());
+    if (image.format() == DiskImage.ImageFormat.RAW) {
+      return Optional.empty();
+    } else if (!Files.isRegularFile(path) && !tools.succeeds("test", "-b", image.path())) {
+      throw new IOException("an image must be a regular file or a block device");
+    }
+    long startNanos = System.nanoTime();
+    try (FileChannel file = FileChannel.open(path)) {
+      OvaArchive.OvaMember part =
+          image.member().isPresent() ? member() : new OvaArchive.OvaMember(0, file.size());
+      ImageCompleteness.checkDisk(
+          image.format(),
+          OvaArchive.ArchiveReader.of(file, part.offset()),
+          part.bytes(),
+          () -> Duration.ofNanos(System.nanoTime() - startNanos).compareTo(limit) >= 0);
+      return Optional.empty();
+    } catch (IncompleteImageException e) {
+      return Optional.of(e.getMessage());
     }
   }
 
@@ -175,10 +217,14 @@ record ImageTools(StorageTools tools, DiskImage image) {
     return value instanceof Map<?, ?> map ? map : Map.of();
   }
 
-  /** Fails unless the image still has this {@link #version} at the end. */
+  /** Fails unless the image is complete, and still has this {@link #version} at the end. */
   void copyAll(
       String device, long bytes, String version, IntConsumer percent, StorageTask afterChunk)
       throws IOException, InterruptedException {
+    Optional<String> missing = missingData(NO_LIMIT);
+    if (missing.isPresent()) {
+      throw new IOException("the image cannot be used, because " + missing.get());
+    }
     for (long offset = 0; offset < bytes; offset += CHUNK_BYTES) {
       percent.accept((int) (100 * offset / bytes));
       copy(device, offset, Math.min(CHUNK_BYTES, bytes - offset));
@@ -228,13 +274,17 @@ record ImageTools(StorageTools tools, DiskImage image) {
     if (image.member().isEmpty()) {
       return file(image.path());
     }
+    OvaArchive.OvaMember member = member();
+    // QEMU needs whole sectors, and tar pads each file to such a size.
+    return slice(file(image.path()), member.offset(), Math.ceilDiv(member.bytes(), 512) * 512);
+  }
+
+  private OvaArchive.OvaMember member() throws IOException {
     if (!Files.isRegularFile(Path.of(image.path()))) {
       throw new IOException("an OVA must be a regular file");
     }
     try (FileChannel ova = FileChannel.open(Path.of(image.path()))) {
-      OvaArchive.OvaMember member = OvaArchive.open(ova).member(image.member().get());
-      // QEMU needs whole sectors, and tar pads each file to such a size.
-      return slice(file(image.path()), member.offset(), Math.ceilDiv(member.bytes(), 512) * 512);
+      return OvaArchive.open(ova).member(image.member().orElseThrow());
     } catch (InvalidVmException e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -81,6 +81,10 @@ final class OvaImageTest {
     image.copy(target.toString(), 0, content.length);
 
     assertThat(Arrays.mismatch(Files.readAllBytes(target), content)).isEqualTo(-1);
+
+    tools.run("truncate", "-s", "-1024", path("disk"));
+    assertThat(packed(DiskImage.ImageFormat.VMDK).inspect().obstacle().orElse(""))
+        .contains("its footer is missing");
   }
 
   @Test
@@ -97,6 +101,7 @@ final class OvaImageTest {
     ImageTools image = packed(DiskImage.ImageFormat.VMDK);
     Path target = Files.write(directory.resolve("target"), new byte[content.length]);
 
+    assertThat(image.inspect().obstacle().orElse("")).startsWith("it is truncated");
     assertThatThrownBy(() -> image.copy(target.toString(), 0, content.length))
         .isInstanceOf(IOException.class);
   }
