@@ -12,6 +12,7 @@ import sys
 import threading
 import time
 import zlib
+from pathlib import Path
 
 from stack import layout
 from stack.machine import LabError, Machine, copy, running
@@ -76,6 +77,12 @@ def definitions(variant=MISSION):
     # A machine that is described in the definitions themselves: the lab's, which is smaller.
     own = "".join(f"        {line}\n" for line in DOMAIN.format(name="build").splitlines())
     return re.sub(r"(      definition: \|\n)(?:        .*\n)+", lambda found: found.group(1) + own, text)
+
+
+def volumes() -> Path:
+    """The formatted DRBD volumes. They do not depend on the product, so a new image reuses them."""
+    recipe = Path(__file__).read_bytes() + (layout.HERE / "stack/volume.py").read_bytes()
+    return layout.LAB / f"volumes-{zlib.crc32(recipe):08x}"
 
 
 class Lab:
@@ -189,7 +196,7 @@ class Lab:
                  node.directory / "root.qcow2"],
                 check=True,
             )
-            volume = prepared / f"{node.name}.{VARIANTS[variant]}"
+            volume = volumes() / f"{node.name}.{VARIANTS[variant]}"
             if not volume.exists():
                 raise LabError(f"there is no {volume}: run lab/vm/build-image; what keeps it from being made is said when the nodes are prepared")
             copy(volume, node.directory / "drbd.raw")
@@ -236,8 +243,10 @@ class Lab:
             node.start_bmc()
         self.boot()
         place.mkdir(parents=True)
+        volumes().mkdir(exist_ok=True)
         for kind in FILE_SYSTEMS:
-            self.keep_volume(kind, place)
+            if not (volumes() / f"{kind}.done").exists():
+                self.keep_volume(kind, volumes())
         self.say("start-up caches: those of the image, or new ones where they do not fit")
         self.alice.must(
             "/opt/ha/bin/had --help >/dev/null; hactl status >/dev/null 2>&1\n"
@@ -262,6 +271,7 @@ class Lab:
             return
         for node in self.each():
             copy(node.directory / "drbd.raw", place / f"{node.name}.{kind}")
+        (place / f"{kind}.done").touch()
 
     def make_volume(self, kind):
         """The replicated volume as it is once installed: in sync without a first synchronization, the machines' files on it."""
