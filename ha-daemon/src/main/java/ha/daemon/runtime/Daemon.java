@@ -153,7 +153,7 @@ public final class Daemon implements AutoCloseable {
     LinksConfig links = linksConfig(definitions, keys.ring());
     SecretCalls secrets = new SecretCalls(config.node(), keys, nodeKeys.keys(), fences, loop::call);
     alerts = new AlertAdapter(config, definitions, failover, loop);
-    jobs = new JobAdapter(config, tasks, loop::call);
+    jobs = new JobAdapter(config, tasks, agents.hostView(), loop::call);
     hardware = new HardwareAdapter(config.node(), fences, loop, tasks);
     facts =
         new NodeFactsAdapter(

@@ -1,4 +1,6 @@
 package ha.daemon.runtime.job;
+import ha.storage.host.ImageFiles;
+import ha.host.view.HostView;
 
 import ha.agents.AgentSettings;
 import ha.agents.command.MonoClock;
@@ -78,7 +80,7 @@ public final class JobAdapter implements AutoCloseable {
   private final Map<ResourceId, MonoTime> scheduleAttempts = new HashMap<>();
 
   public JobAdapter(
-      NodeConfig config, DaemonTasks tasks, Function<ApiCall, CompletableFuture<ApiReply>> api) {
+      NodeConfig config, DaemonTasks tasks, HostView view, Function<ApiCall, CompletableFuture<ApiReply>> api) {
     this.self = config.node();
     this.api = api;
     // With the agents' journal, the next daemon kills the tools that this one leaves running.
@@ -86,7 +88,7 @@ public final class JobAdapter implements AutoCloseable {
     this.host =
         new LocalStorageHost(
             settings.commands(),
-            InstalledVersion.home().resolve("drbd").resolve(DrbdConfigFile.HANDLER).toString());
+            InstalledVersion.home().resolve("drbd").resolve(DrbdConfigFile.HANDLER).toString(), ImageFiles.LOCAL, view);
     BackupCalls backupCalls = new BackupCalls(config, settings.commands(), api);
     this.backups = backupCalls.host();
     this.requests = new JobRequests(self, host, backupCalls, api);
