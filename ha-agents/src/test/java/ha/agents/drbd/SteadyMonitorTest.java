@@ -1,10 +1,10 @@
 package ha.agents.drbd;
-import ha.agents.Calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentResult;
 import ha.agents.AgentSettings;
+import ha.agents.Calls;
 import ha.agents.ClusterView;
 import ha.agents.Operation;
 import ha.model.NodeName;

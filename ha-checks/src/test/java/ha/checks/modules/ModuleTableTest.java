@@ -43,8 +43,10 @@ class ModuleTableTest {
 
   @Test
   void onlyDriversBuildTheCommandsOfTheirTools() {
-// Advice for the user and the name of a package are not commands that the product runs.
-Pattern command = Pattern.compile("(?<!Fix\\.run\\(|require\\()\"(virsh|xl|xenstore-\\w+|drbd(adm|setup|meta)|lvm(config)?|lvs|pvs|vgs)\",");
+    // Advice for the user and the name of a package are not commands that the product runs.
+    Pattern command =
+        Pattern.compile(
+            "(?<!Fix\\.run\\(|require\\()\"(virsh|xl|xenstore-\\w+|drbd(adm|setup|meta)|lvm(config)?|lvs|pvs|vgs)\",");
     assertThat(
             Project.at(ROOT)
                 .ending(".java")

@@ -1,6 +1,4 @@
 package ha.daemon.runtime.job;
-import ha.storage.host.ImageFiles;
-import ha.host.view.HostView;
 
 import ha.agents.AgentSettings;
 import ha.agents.command.MonoClock;
@@ -23,6 +21,7 @@ import ha.daemon.runtime.loop.CoreSnapshot;
 import ha.daemon.runtime.loop.DaemonTasks;
 import ha.host.schedule.PeriodicTask;
 import ha.host.schedule.TaskScheduler.Urgency;
+import ha.host.view.HostView;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -35,6 +34,7 @@ import ha.model.volume.ManagedVolume;
 import ha.model.yaml.NodeConfig;
 import ha.storage.backup.BackupHost;
 import ha.storage.host.DrbdConfigFile;
+import ha.storage.host.ImageFiles;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageHost;
 import ha.storage.job.JobWorker;
@@ -80,7 +80,10 @@ public final class JobAdapter implements AutoCloseable {
   private final Map<ResourceId, MonoTime> scheduleAttempts = new HashMap<>();
 
   public JobAdapter(
-      NodeConfig config, DaemonTasks tasks, HostView view, Function<ApiCall, CompletableFuture<ApiReply>> api) {
+      NodeConfig config,
+      DaemonTasks tasks,
+      HostView view,
+      Function<ApiCall, CompletableFuture<ApiReply>> api) {
     this.self = config.node();
     this.api = api;
     // With the agents' journal, the next daemon kills the tools that this one leaves running.
@@ -88,7 +91,9 @@ public final class JobAdapter implements AutoCloseable {
     this.host =
         new LocalStorageHost(
             settings.commands(),
-            InstalledVersion.home().resolve("drbd").resolve(DrbdConfigFile.HANDLER).toString(), ImageFiles.LOCAL, view);
+            InstalledVersion.home().resolve("drbd").resolve(DrbdConfigFile.HANDLER).toString(),
+            ImageFiles.LOCAL,
+            view);
     BackupCalls backupCalls = new BackupCalls(config, settings.commands(), api);
     this.backups = backupCalls.host();
     this.requests = new JobRequests(self, host, backupCalls, api);
