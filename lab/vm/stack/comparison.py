@@ -22,6 +22,7 @@ VMS = [VM, *(f"vm{number}" for number in range(2, int(os.environ.get("LAB_VMS", 
 RESULTS = layout.LAB / "kvm-compare.json"
 MARKER = "kvm-compare-setup"
 POLL = 5  # seconds; frequent queries would slow down the hosts
+IDLE_SECONDS = 2 * failover_cluster.MONITOR_SECONDS  # the longest monitor interval
 REQUESTED = "start requested"
 
 Timeline = dict[str, list[float]]  # the times of each stage, in seconds since the power loss
@@ -32,6 +33,7 @@ class Manager:
     """A cluster manager. Each stage has a pattern for its lines in the journal."""
 
     name: str
+    units: str
     is_idle: Callable[[StockLab], bool]
     stages: dict[str, str]
 
@@ -43,6 +45,7 @@ def _had_is_idle(lab: StockLab) -> bool:
 
 HAD = Manager(
     "had",
+    "had.service",
     _had_is_idle,
     {
         "failure detected": r"had: .* is lost",
@@ -54,6 +57,7 @@ HAD = Manager(
 )
 PACEMAKER = Manager(
     "Pacemaker",
+    "corosync.service pacemaker.service",
     pacemaker.is_idle,
     {
         "failure detected": r"A processor failed",
@@ -89,6 +93,10 @@ def logged(node: StockMachine, pattern: str, since: float) -> list[float]:
 def running_vms(node: StockMachine) -> int:
     files = node.run("cd /run/libvirt/qemu && echo *.pid")[1].split()
     return sum(f"{vm}.pid" in files for vm in VMS)
+
+
+def cpu_seconds(node: StockMachine, manager: Manager) -> float:
+    return sum(map(int, node.must(f"systemctl show -P CPUUsageNSec {manager.units}").split())) / 1e9
 
 
 class Comparison:
@@ -147,6 +155,18 @@ class Comparison:
             self.results[manager.name].append(timeline)
             self.save()
 
+    def idle_cost(self, manager: Manager) -> float:
+        """The CPU seconds per minute of the manager's services and their children, on both hosts together."""
+        self.settle(manager)
+        time.sleep(IDLE_SECONDS / 2)
+        before = [cpu_seconds(node, manager) for node in self.lab.each()]
+        time.sleep(IDLE_SECONDS)
+        after = [cpu_seconds(node, manager) for node in self.lab.each()]
+        used = [(last - first) * 60 / IDLE_SECONDS for first, last in zip(before, after, strict=True)]
+        for node, seconds in zip(self.lab.each(), used, strict=True):
+            self.run.say(f"{manager.name} on {node.name}, with {running_vms(node)} VMs: {seconds:.2f} CPU seconds per minute")
+        return sum(used)
+
     def switch_to_pacemaker(self) -> None:
         self.lab.boot()
         if self.lab.alice.run("systemctl is-enabled had")[0] == 0:
@@ -171,4 +191,14 @@ def compare(run: Any) -> None:
     comparison.report()
 
 
+def compare_idle(run: Any) -> None:
+    """10 idle VMs on DRBD, under had and under Pacemaker with the same monitor intervals: the CPU time."""
+    comparison = Comparison(run)
+    failover_cluster.create(comparison.lab, VMS, comparison.default_timeouts)
+    ours = comparison.idle_cost(HAD)
+    comparison.switch_to_pacemaker()
+    run.say(f"had uses {ours / comparison.idle_cost(PACEMAKER):.0%} of Pacemaker's CPU time")
+
+
 scenario("kvm-compare", "apart", STOCK)(compare)
+scenario("idle-compare", "apart", STOCK)(compare_idle)
