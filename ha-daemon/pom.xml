@@ -25,7 +25,6 @@
     <dependency><groupId>ha</groupId><artifactId>ha-storage</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-setup</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-console</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.quartz-scheduler</groupId><artifactId>quartz</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-alpn-java-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty.http2</groupId><artifactId>jetty-http2-server</artifactId></dependency>
