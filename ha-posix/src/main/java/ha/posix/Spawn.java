@@ -20,6 +20,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Starts programs with posix_spawn(3). Neither of the JDK's mechanisms suits a daemon. Its {@code
@@ -39,6 +40,7 @@ public final class Spawn {
   private static final int STRUCTURE_BYTES = 1024;
 
   private static final short SETSIGMASK = 0x08;
+  private static final short SETSID = 0x80;
   private static final int SIGCHLD = 17;
   private static final int O_RDONLY = 0;
   private static final int O_WRONLY_CREAT = 0x41;
@@ -93,14 +95,29 @@ public final class Spawn {
       return program.start();
     }
     try (Arena arena = Arena.ofConfined()) {
-      return new Spawn(arena).run(program);
+      return new Spawn(arena).run(program, program.command().getFirst(), SETSIGMASK);
     } catch (IOException e) {
       // Nothing was started, and we have only an errno. The JDK's error names the file.
       return program.start();
     }
   }
 
-  private Process run(ProcessBuilder program) throws IOException {
+  /**
+   * Starts {@code executable} in a new session, with the arguments of {@code program}. This blocks
+   * until the file has been opened. Empty if nothing was started.
+   */
+  public static Optional<Process> tryInNewSession(String executable, ProcessBuilder program) {
+    if (!POSSIBLE) {
+      return Optional.empty();
+    }
+    try (Arena arena = Arena.ofConfined()) {
+      return Optional.of(new Spawn(arena).run(program, executable, (short) (SETSIGMASK | SETSID)));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private Process run(ProcessBuilder program, String executable, short flags) throws IOException {
     // Reset SIGCHLD: if our parent ignored it, the kernel would discard exit codes. An all-zero
     // structure selects the default action.
     check(C.SIGNAL.call(SIGCHLD, structure(), MemorySegment.NULL));
@@ -109,14 +126,13 @@ public final class Spawn {
       connect(program);
       MemorySegment attributes = structure();
       check(C.ATTRIBUTES.call(attributes));
-      check(C.FLAGS.call(attributes, SETSIGMASK)); // Unblock the signals that Java blocks.
+      check(C.FLAGS.call(attributes, flags)); // SETSIGMASK unblocks the signals that Java blocks.
       List<String> variables = new ArrayList<>();
       program.environment().forEach((name, value) -> variables.add(name + "=" + value));
       MemorySegment pid = arena.allocate(JAVA_INT);
       List<String> words = program.command();
       check(
-          C.SPAWN.call(
-              pid, text(words.getFirst()), actions, attributes, texts(words), texts(variables)));
+          C.SPAWN.call(pid, text(executable), actions, attributes, texts(words), texts(variables)));
       return Spawned.watch(pid.get(JAVA_INT, 0), input, output, errors);
     } catch (IOException e) {
       input.close();

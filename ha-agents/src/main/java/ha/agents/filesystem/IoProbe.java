@@ -6,6 +6,7 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.Tools;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
+import ha.host.ToolEnvironment;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import java.io.IOException;
@@ -55,15 +56,14 @@ record IoProbe(AgentCall call, FilesystemParameters parameters, UnkillableProces
     if (mount.source().startsWith("/dev/") && !FilesystemParameters.isBind(call)) {
       // Read the first block of the device, bypassing all caches.
       commands.add(
-          Tools.command(
-              "dd", "if=" + mount.source(), "of=/dev/null", BLOCK, "count=1", "iflag=direct"));
+          tool("dd", "if=" + mount.source(), "of=/dev/null", BLOCK, "count=1", "iflag=direct"));
     }
     // A file system that has shut itself down after an error still answers from its caches.
-    commands.add(Tools.command("stat", "--file-system", "--", directory));
-    commands.add(Tools.command("ls", "-a", "--", directory));
+    commands.add(tool("stat", "--file-system", "--", directory));
+    commands.add(tool("ls", "-a", "--", directory));
     if (parameters.probe().equals("write")) {
       commands.add(
-          Tools.command(
+          tool(
               "dd",
               "if=/dev/zero",
               "of=" + trace(parameters.directory(), call),
@@ -103,5 +103,9 @@ record IoProbe(AgentCall call, FilesystemParameters parameters, UnkillableProces
                   + expired.sentence(own));
       case CommandOutcome other -> Tools.unfinished(call, command, other);
     };
+  }
+
+  private static Command tool(String... words) {
+    return Command.of(List.of(words), ToolEnvironment.VARIABLES);
   }
 }

@@ -1,9 +1,9 @@
 package ha.agents.vm;
 
 import ha.agents.ToolRun;
-import ha.agents.Tools;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
+import ha.host.ToolEnvironment;
 import ha.host.ToolQuery;
 import ha.host.ToolText;
 import java.io.IOException;
@@ -21,7 +21,7 @@ public record HostQueries(CheckedHost host, Duration timeout) {
   }
 
   public <T> T read(ToolQuery<T> query) throws IOException, InterruptedException {
-    Command command = Command.of(query.words(), Tools.environment());
+    Command command = Command.of(query.words(), ToolEnvironment.VARIABLES);
     return switch (host.query(command, timeout)) {
       case CommandOutcome.Exited exited when exited.code() == 0 -> query.read(exited.output());
       case CommandOutcome.Exited exited ->

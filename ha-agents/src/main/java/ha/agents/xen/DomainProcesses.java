@@ -62,13 +62,17 @@ final class DomainProcesses {
         Files.newDirectoryStream(
             processes, p -> NUMBER.matcher(p.getFileName().toString()).matches())) {
       for (Path process : all) {
+        Optional<List<String>> words = OptionalFiles.words(process.resolve("cmdline"));
+        if (words.filter(line -> line.stream().allMatch(String::isEmpty)).isPresent()) {
+          continue; // Most processes of dom0 are kernel threads.
+        }
         Optional<String> why =
             !taken && watches(process)
                 ? Optional.of("the domain is rebooting, and xl has not re-created it yet")
                 : Optional.of(
                         "the domain's device model (QEMU) is still running and may still write to"
                             + " the domain's disks")
-                    .filter(w -> isDeviceModel(process, domains));
+                    .filter(w -> isDeviceModel(words.orElse(List.of()), domains));
         if (why.isPresent()) {
           ProcessHandle.of(Long.parseLong(process.getFileName().toString()))
               .filter(ProcessHandle::isAlive)
@@ -102,8 +106,7 @@ final class DomainProcesses {
             .isPresent();
   }
 
-  private boolean isDeviceModel(Path process, List<Domain> domains) {
-    List<String> words = OptionalFiles.words(process.resolve("cmdline")).orElse(List.of());
+  private boolean isDeviceModel(List<String> words, List<Domain> domains) {
     String of = after("-name", words);
     String id = after("-xen-domid", words);
     return (of.equals(name) || of.equals(name + Domain.INCOMING))

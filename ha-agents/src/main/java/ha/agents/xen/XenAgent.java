@@ -174,18 +174,19 @@ public final class XenAgent implements ResourceAgent {
   /** Lists the domains. If our guest is rebooting, first waits until its domain reappears. */
   private Seen<List<Domain>> look(AgentCall call, DomainIdentity identity)
       throws InterruptedException {
+    boolean wasAbsent =
+        MonitorRounds.includes(call)
+            && identity.met().isEmpty()
+            && !permit.isGranted(call)
+            && remembered.of(call.resource()).isEmpty();
     while (true) {
-      Seen<List<Domain>> look = view.list(call, identity);
-      if (!(look instanceof Seen.Known(List<Domain> domains)) || identity.in(domains).isPresent()) {
+      Seen<List<Domain>> look = view.list(call, identity, wasAbsent);
+      if (wasAbsent
+          || !(look instanceof Seen.Known(List<Domain> domains))
+          || identity.in(domains).isPresent()) {
         return look;
       }
-      // A monitor for the stopped role would otherwise scan all processes in each run.
-      if (MonitorRounds.includes(call)
-          && identity.met().isEmpty()
-          && !permit.isGranted(call)
-          && remembered.of(call.resource()).isEmpty()) {
-        return look;
-      }
+
       List<DomainProcesses.Helper> left =
           new DomainProcesses(system, identity.name()).left(domains);
       if (left.isEmpty()) {

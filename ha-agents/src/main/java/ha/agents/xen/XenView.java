@@ -21,8 +21,13 @@ record XenView(ToolView<List<Domain>> tool, Path system) {
     return tool.watch(call.resource(), call.commands(), _ -> true, observer::changed)::close;
   }
 
-  /** Lists the domains. A shared list is used only if it shows the monitor's domain running. */
-  Seen<List<Domain>> list(AgentCall call, DomainIdentity identity) throws InterruptedException {
+  /**
+   * Lists the domains. A shared list can only confirm the known state.
+   *
+   * @param wasAbsent true for a monitor of a VM that this node has not had since its last stop
+   */
+  Seen<List<Domain>> list(AgentCall call, DomainIdentity identity, boolean wasAbsent)
+      throws InterruptedException {
     try {
       Optional<List<Domain>> shared =
           MonitorRounds.includes(call)
@@ -30,7 +35,7 @@ record XenView(ToolView<List<Domain>> tool, Path system) {
                   MonitorRounds.of(call, call.remaining()),
                   XenDriver.XL.domainsWithCounters(system))
               : Optional.empty();
-      return shared.flatMap(identity::in).filter(Domain::mayRun).isPresent()
+      return shared.isPresent() && identity.in(shared.get()).map(Domain::mayRun).orElse(wasAbsent)
           ? new Seen.Known<>(shared.get())
           : Hypervisor.here(call).look();
     } catch (TimeoutException e) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ha.agents.Calls;
+import ha.host.ToolEnvironment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -222,5 +223,14 @@ class CommandRunnerTest {
         .isInstanceOf(IOException.class)
         .hasMessageContaining("variable V")
         .hasMessageContaining("LC_ALL=C.UTF-8");
+  }
+
+  @Test
+  void aSystemToolLeadsItsOwnSession() throws InterruptedException {
+    Command stat = Command.of(List.of("cat", "/proc/self/stat"), ToolEnvironment.VARIABLES);
+    ProcessView tool =
+        ProcessView.parse(
+            Calls.runner().run(stat, MonoClock.SYSTEM.now().plus(Duration.ofMinutes(1))).output());
+    assertThat(tool.session()).isEqualTo(tool.pid());
   }
 }

@@ -1,7 +1,9 @@
 package ha.agents.command;
 
+import ha.host.ToolEnvironment;
 import ha.model.system.OptionalFiles;
 import ha.posix.Spawn;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Starts each program in its own session.
@@ -73,17 +76,35 @@ public final class Launcher {
     for (var entry : command.environment().entrySet()) {
       requirePassable("variable " + entry.getKey(), entry.getKey() + "=" + entry.getValue());
     }
-    ProcessBuilder builder = new ProcessBuilder(arguments);
+    ProcessBuilder builder = new ProcessBuilder(command.arguments());
     builder.environment().clear();
     builder.environment().putAll(command.environment());
     command.directory().ifPresent(d -> builder.directory(d.toFile()));
     builder.redirectInput(NOTHING.toFile());
     streams.accept(builder);
-    Process process = Spawn.start(builder);
+    Optional<Process> direct =
+        systemTool(command).flatMap(file -> Spawn.tryInNewSession(file, builder));
+    Process process = direct.isPresent() ? direct.get() : Spawn.start(builder.command(arguments));
     if (SHELTERED) {
       makeOrdinary(process);
     }
     return process;
+  }
+
+  /**
+   * The file of one of the host's own tools. It starts without {@code setsid}, which costs as much
+   * as a small tool. Any other program may be on a file system that hangs.
+   */
+  private Optional<String> systemTool(Command command) {
+    String name = command.arguments().getFirst();
+    return ownSessions()
+            && !name.contains("/")
+            && command.environment().equals(ToolEnvironment.VARIABLES)
+        ? Stream.of(ToolEnvironment.PATH.split(":"))
+            .map(directory -> directory + "/" + name)
+            .filter(file -> new File(file).canExecute())
+            .findFirst()
+        : Optional.empty();
   }
 
   private static boolean isSheltered() {

@@ -12,6 +12,7 @@ import ha.model.ResourceId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,9 +46,6 @@ public final class ToolView<T> {
     final Predicate<String> concerns;
     final Runnable notification;
 
-    /** This reading and all earlier ones are too old for the resource. */
-    long lastOutdated;
-
     boolean changed = true;
 
     Subscriber(Predicate<String> concerns, Runnable notification) {
@@ -62,6 +60,10 @@ public final class ToolView<T> {
 
   // Guarded by this.
   private final Map<ResourceId, Subscriber> subscribers = new TreeMap<>();
+
+  /** For each resource, the number of the latest reading that is too old for it. */
+  private final Map<ResourceId, Long> lastOutdated = new HashMap<>();
+
   private Following events = Following.NONE;
   private @Nullable Reading<T> last;
   private long queries;
@@ -79,7 +81,6 @@ public final class ToolView<T> {
   public synchronized Following watch(
       ResourceId resource, Commands commands, Predicate<String> concerns, Runnable notification) {
     Subscriber subscriber = new Subscriber(concerns, notification);
-    subscriber.lastOutdated = queries;
     if (subscribers.isEmpty()) {
       events = commands.follow(command(eventCommand), this::onEvent);
     }
@@ -114,9 +115,10 @@ public final class ToolView<T> {
    * @param changed whether the resource may have changed
    */
   public synchronized void outdate(ResourceId resource, boolean changed) {
+    lastOutdated.put(resource, queries);
     Subscriber subscriber = subscribers.get(resource);
     if (subscriber != null) {
-      subscriber.lastOutdated = queries;
+
       subscriber.changed |= changed;
     }
     if (changed) {
@@ -136,16 +138,14 @@ public final class ToolView<T> {
   }
 
   /**
-   * The reading of the monitor's round. Empty if the resource is not watched or the query has
-   * failed; the monitor must then ask the tool itself.
+   * The reading of the monitor's round. Empty if the query has failed; the monitor must then ask
+   * the tool itself.
    *
    * @throws TimeoutException if the tool did not answer
    */
   public Optional<T> read(MonitorRun run, ToolQuery<T> query)
       throws InterruptedException, TimeoutException {
-    if (!isWatched(run.resource())) {
-      return Optional.empty();
-    }
+
     MonoTime now = clock.now();
     MonoTime round =
         now.plus(Duration.ofNanos(-Math.floorMod(now.nanos(), run.interval().toNanos())));
@@ -165,15 +165,9 @@ public final class ToolView<T> {
     throw new TimeoutException(query.words().getFirst() + " did not answer in time");
   }
 
-  private synchronized boolean isWatched(ResourceId resource) {
-    return subscribers.containsKey(resource);
-  }
-
   private synchronized @Nullable Reading<T> usable(ResourceId resource, MonoTime round) {
-    Subscriber subscriber = subscribers.get(resource);
-    return subscriber != null
-            && last != null
-            && last.number() > subscriber.lastOutdated
+    return last != null
+            && last.number() > lastOutdated.getOrDefault(resource, queries)
             && !last.began().before(round)
         ? last
         : null;

@@ -38,6 +38,7 @@ final class ToolViewTest implements Commands {
   void watchBoth() {
     for (ResourceId id : List.of(WEB, MAIL)) {
       view.watch(id, this, id.value()::equals, () -> notified.add(id));
+      view.outdate(id, true);
     }
   }
 
@@ -82,9 +83,9 @@ final class ToolViewTest implements Commands {
   }
 
   @Test
-  void aResourceWithoutAWatchGetsNoReading() throws Exception {
+  void aNewResourceGetsANewReading() throws Exception {
     monitor(WEB);
-    assertThat(monitor(new ResourceId("stopped"))).isEmpty();
+    assertThat(monitor(new ResourceId("new"))).contains("2");
   }
 
   @Test
