@@ -17,8 +17,9 @@ import java.util.TreeMap;
 
 /** Runs system tools for agents. */
 public final class Tools {
-  /** The search path for programs. */
-  public static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+  /** The search path for programs. Tests set the property to hide the tools of their host. */
+  public static final String PATH =
+      System.getProperty("ha.path", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
 
   private static final int LONGEST_REASON = 400;
 
