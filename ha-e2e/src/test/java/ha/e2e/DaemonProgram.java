@@ -60,6 +60,7 @@ final class DaemonProgram {
   static List<String> command(Class<?> main, String... flags) {
     List<String> command = new ArrayList<>(List.of(java()));
     command.addAll(FLAGS);
+    command.add(ProgramPath.FLAG);
     command.addAll(CACHE);
     command.addAll(List.of(flags));
     String classes = CACHE.isEmpty() ? System.getProperty("java.class.path") : classPath();
@@ -90,6 +91,7 @@ final class DaemonProgram {
       if (!isNewest(cache)) {
         List<String> command = new ArrayList<>(List.of(java()));
         command.addAll(FLAGS);
+        command.add(ProgramPath.FLAG);
         command.addAll(
             List.of(
                 "-XX:+UnlockDiagnosticVMOptions",

@@ -153,6 +153,7 @@ final class TestNode implements PowerSwitch, AutoCloseable {
   /** From its next start on, the daemon has a libvirtd and an sshd of its own. */
   synchronized void hasLibvirt() {
     by = new LibvirtNodes(site).launcher(name);
+    flags = new String[] {ProgramPath.flagWithVirsh()};
   }
 
   /** Limits the daemon to this format from its next start. */
