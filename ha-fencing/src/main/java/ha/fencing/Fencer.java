@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +44,7 @@ public final class Fencer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Fencer.class);
 
   private final FenceMachine machine;
+  private final LongSupplier nanoTime;
   private final BiConsumer<NodeName, FenceAttempt> attempts;
   private final Map<Long, FenceProgress> listeners = new ConcurrentHashMap<>();
   private final Map<Long, DeviceCall> calls = new ConcurrentHashMap<>();
@@ -62,6 +64,12 @@ public final class Fencer implements AutoCloseable {
    *     must not block or throw
    */
   public Fencer(FencerSettings settings, BiConsumer<NodeName, FenceAttempt> attempts) {
+    this(settings, attempts, System::nanoTime);
+  }
+
+  Fencer(
+      FencerSettings settings, BiConsumer<NodeName, FenceAttempt> attempts, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.machine = new FenceMachine(settings);
     this.attempts = attempts;
   }
@@ -104,8 +112,12 @@ public final class Fencer implements AutoCloseable {
   }
 
   private synchronized void step(FenceEvent event) {
-    List<FenceEffect> effects = machine.step(event, new MonoTime(System.nanoTime()));
+    List<FenceEffect> effects = machine.step(event, new MonoTime(nanoTime.getAsLong()));
     thread.execute(() -> effects.forEach(this::execute));
+  }
+
+  void timerFired() {
+    step(new FenceEvent.TimerFired());
   }
 
   private void execute(FenceEffect effect) {
@@ -133,8 +145,8 @@ public final class Fencer implements AutoCloseable {
       }
       case FenceEffect.WakeAt(MonoTime moment) ->
           CompletableFuture.delayedExecutor(
-                  moment.nanos() - System.nanoTime(), TimeUnit.NANOSECONDS, thread)
-              .execute(() -> step(new FenceEvent.TimerFired()));
+                  moment.nanos() - nanoTime.getAsLong(), TimeUnit.NANOSECONDS, thread)
+              .execute(this::timerFired);
     }
   }
 

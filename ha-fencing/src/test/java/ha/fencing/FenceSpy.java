@@ -39,7 +39,7 @@ final class FenceSpy implements FenceProgress {
   }
 
   FenceOutcome end() {
-    return finished.orTimeout(60, TimeUnit.SECONDS).join();
+    return finished.orTimeout(TestTime.LONG.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   @Override

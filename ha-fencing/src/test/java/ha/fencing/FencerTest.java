@@ -1,7 +1,8 @@
 package ha.fencing;
 
+import static ha.fencing.TestTime.LONG;
+import static ha.fencing.TestTime.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import ha.fencing.FenceAttempt.Step;
 import ha.fencing.FenceOutcome.Ending;
@@ -9,13 +10,10 @@ import ha.fencing.FenceOutcome.OnPhase;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceDevice;
-import ha.fencing.ipmi.IpmiDevice;
-import ha.fencing.ipmi.IpmiSettings;
 import ha.fencing.ipmi.Rig;
 import ha.fencing.ipmi.sim.BmcFaults;
 import ha.fencing.ipmi.sim.BmcFaults.Reply;
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Turns;
@@ -23,11 +21,10 @@ import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,65 +32,26 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The fencer over simulated BMCs: levels, delays, merging, the second phase. */
-class FencerTest {
-  private static final Duration NONE = Duration.ZERO;
-  private static final Duration LONG = Duration.ofSeconds(30);
-
-  private final Rig first;
-  private final Rig second;
-  private final FenceDevice one;
-  private final FenceDevice two;
-  private final Fencer fencer =
-      new Fencer(
-          new FencerSettings(
-              3,
-              Duration.ofHours(1),
-              Duration.ofMillis(50),
-              Duration.ofMillis(200),
-              Duration.ofMillis(300),
-              Duration.ofMillis(50),
-              Duration.ofSeconds(1),
-              Duration.ofMillis(100),
-              Duration.ofSeconds(2)),
-          (node, attempt) -> {});
-
+class FencerTest extends FencerFixture {
   FencerTest(@TempDir Path directory) throws IOException {
-    first = new Rig(Files.createDirectory(directory.resolve("first")));
-    second = new Rig(Files.createDirectory(directory.resolve("second")));
-    one = device("one", first);
-    two = device("two", second);
-  }
-
-  @AfterEach
-  void stop() {
-    fencer.close();
-    first.close();
-    second.close();
-  }
-
-  private static FenceDevice device(String name, Rig rig) {
-    IpmiSettings settings =
-        rig.settings("admin")
-            .withTimes(Duration.ofSeconds(1), Duration.ofSeconds(3), Duration.ZERO);
-    return new IpmiDevice(new DeviceId(name), settings);
+    super(directory);
   }
 
   /** The BMC has accepted the command, but its later report of "off" must be ignored. */
   @Test
   void runningAttemptIsAbortedImmediately() {
     first.faults(BmcFaults.lyingOne());
-    FenceDevice patient = new IpmiDevice(new DeviceId("patient"), first.settings("admin"));
+
     FenceSpy spy = new FenceSpy();
     FenceHandle handle =
-        fencer.fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(patient)), spy);
+        fencer.fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)), spy);
     await().until(() -> first.bmc.powerCommands() == 1);
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isFalse();
 
-    long from = System.nanoTime();
     handle.abort("ann says that bob is off");
 
     FenceOutcome end = spy.end();
-    assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(Duration.ofSeconds(5));
+    assertThat(end.took()).as("before the device times out").isLessThan(LONG.dividedBy(2));
     assertThat(end.ending()).isEqualTo(Ending.BROKEN_OFF);
     assertThat(end.summary()).contains("ann says that bob is off");
     assertThat(end.attempts().getLast().result().detail()).contains("interrupted");
@@ -105,12 +63,6 @@ class FencerTest {
     assertThat(
             fence(FenceSpy.request(8, FenceMode.OFF, NONE, LONG, List.of(one))).end().confirmed())
         .isTrue();
-  }
-
-  private FenceSpy fence(FenceRequest request) {
-    FenceSpy spy = new FenceSpy();
-    fencer.fence(request, spy);
-    return spy;
   }
 
   @Test
@@ -186,18 +138,18 @@ class FencerTest {
   @Test
   void oneSupplyOfTwoIsNotEnough() {
     second.faults(BmcFaults.lyingOne());
+    FenceDevice lying = FencerClock.withDeadline(two, "off", second::afterSomePolls);
     FenceOutcome end =
-        fence(FenceSpy.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(2), List.of(one, two)))
-            .end();
+        timeOutAfter(2, FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one, lying)));
     assertThat(end.confirmed()).isFalse();
     assertThat(end.confirmedBy()).isEmpty();
   }
 
   @Test
   void nextLevelIsTriedAfterAFailure() {
-    first.faults(BmcFaults.deadOne());
+    FenceDevice dead = disconnectFirst();
     FenceOutcome end =
-        fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one), List.of(two))).end();
+        fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(dead), List.of(two))).end();
     assertThat(end.confirmedBy()).containsExactly(two.id());
     assertThat(end.attempts())
         .extracting(a -> a.result().cause())
@@ -206,9 +158,10 @@ class FencerTest {
 
   @Test
   void aBmcThatComesBackIsTriedAgainUntilTheDeadline() {
-    first.faults(BmcFaults.deadOne());
-    FenceSpy spy = fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
-    await().during(Duration.ofMillis(1300)).until(() -> !spy.finished.isDone());
+    FenceDevice dead = disconnectFirst();
+    FenceSpy spy = fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(dead)));
+    await().until(() -> clock.attempts.get() > 0);
+    assertThat(spy.finished).isNotDone();
     first.faults(BmcFaults.NONE);
     assertThat(spy.end().confirmed()).isTrue();
   }
@@ -216,26 +169,23 @@ class FencerTest {
   @Test
   void failureSaysWhyPerDevice() {
     first.faults(BmcFaults.of(f -> f.wrongPassword = true));
+    Deadline backOffs = Deadline.after(Duration.ofMillis(4 * 300));
     FenceOutcome end =
-        fence(FenceSpy.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(4), List.of(one))).end();
+        timeOutAfter(5, FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
     assertThat(end.ending()).isEqualTo(Ending.FAILED);
-    // The last attempt may have been cut short.
     assertThat(end.summary())
         .startsWith("bob ")
         .contains("one: " + end.attempts().getLast().result().detail());
-    assertThat(end.attempts())
-        .as("no account is to be locked by repeated logins")
-        .hasSizeLessThan(15)
-        .anyMatch(a -> a.result().cause() == Cause.BAD_PASSWORD);
+    assertThat(backOffs.passed()).as("no account is to be locked by repeated logins").isTrue();
+    assertThat(end.attempts()).anyMatch(a -> a.result().cause() == Cause.BAD_PASSWORD);
   }
 
   /** Failed readings do not count toward the power-off limit, so a later fence still works. */
   @Test
   void onlyPowerCommandsCountAsOffs() {
     first.faults(BmcFaults.answering(Reply.POWER_STATE, IpmiCodes.UNSPECIFIED));
-    FenceRequest request =
-        FenceSpy.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(2), List.of(one));
-    FenceOutcome end = fence(request).end();
+    FenceRequest request = FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one));
+    FenceOutcome end = timeOutAfter(4, request);
     assertThat(end.ending()).isEqualTo(Ending.FAILED);
     assertThat(end.attempts()).hasSizeGreaterThan(3);
     first.faults(BmcFaults.NONE);
@@ -245,10 +195,9 @@ class FencerTest {
   @Test
   void alreadyOffEndsTheDelay() {
     first.power.powerOff();
-    FenceOutcome end =
-        fence(FenceSpy.request(7, FenceMode.OFF, Duration.ofSeconds(20), LONG, List.of(one))).end();
+    FenceOutcome end = fence(FenceSpy.request(7, FenceMode.OFF, DELAY, LONG, List.of(one))).end();
     assertThat(end.confirmed()).isTrue();
-    assertThat(end.took()).isLessThan(Duration.ofSeconds(10));
+    assertThat(end.took()).isLessThan(DELAY.dividedBy(2));
     assertThat(end.summary()).contains(FenceFact.OFF_BEFORE);
     assertThat(first.bmc.powerCommands()).as("the readings may be false").isEqualTo(1);
   }
@@ -257,8 +206,7 @@ class FencerTest {
   void nothingIsSwitchedDuringTheDelayAndItCanBeCancelled() {
     FenceSpy spy = new FenceSpy();
     FenceHandle handle =
-        fencer.fence(
-            FenceSpy.request(7, FenceMode.OFF, Duration.ofSeconds(20), LONG, List.of(one)), spy);
+        fencer.fence(FenceSpy.request(7, FenceMode.OFF, DELAY, LONG, List.of(one)), spy);
     await().during(Duration.ofMillis(300)).until(() -> first.bmc.powerCommands() == 0);
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isTrue();
     assertThat(spy.end().ending()).isEqualTo(Ending.CANCELLED);
@@ -270,24 +218,26 @@ class FencerTest {
   @Test
   void afterTheDelayCancelComesTooLate() {
     first.faults(BmcFaults.lyingOne());
+    AtomicBoolean canceled = new AtomicBoolean();
+    FenceDevice lying =
+        FencerClock.withDeadline(one, "off", () -> Rig.endingPollsWhen(canceled::get));
     FenceSpy spy = new FenceSpy();
     FenceHandle handle =
         fencer.fence(
-            FenceSpy.request(
-                7, FenceMode.OFF, Duration.ofMillis(100), Duration.ofSeconds(3), List.of(one)),
-            spy);
+            FenceSpy.request(7, FenceMode.OFF, Duration.ofMillis(100), LONG, List.of(lying)), spy);
     await().until(() -> first.bmc.powerCommands() == 1);
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isFalse();
+    canceled.set(true);
     assertThat(spy.end().ending()).isEqualTo(Ending.CANCELLED);
   }
 
   /** The node returned while its BMC was unreachable, and must not be fenced later. */
   @Test
   void cancelDuringAttemptsThatReachNothingEndsThem() {
-    first.faults(BmcFaults.deadOne());
+    FenceDevice dead = disconnectFirst();
     FenceSpy spy = new FenceSpy();
     FenceHandle handle =
-        fencer.fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)), spy);
+        fencer.fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(dead)), spy);
     await().pollDelay(Duration.ofMillis(500)).until(() -> true);
     handle.cancel(Incarnation.UNKNOWN);
 
@@ -300,8 +250,8 @@ class FencerTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void newRequestIsServedHoweverOftenTheFirstWasWithdrawn(int times) {
-    first.faults(BmcFaults.deadOne());
-    FenceRequest request = FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one));
+    FenceDevice dead = disconnectFirst();
+    FenceRequest request = FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(dead));
     FenceSpy once = new FenceSpy();
     FenceHandle handle = fencer.fence(request, once);
     await().pollDelay(Duration.ofMillis(300)).until(() -> true);
@@ -318,8 +268,8 @@ class FencerTest {
   /** A switch restarts: the BMC is unreachable, and the node is lost and returns twice. */
   @Test
   void returnedNodeIsNotPoweredOffWhenItsBmcAnswersAgain() {
-    first.faults(BmcFaults.deadOne());
-    FenceRequest request = FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one));
+    FenceDevice dead = disconnectFirst();
+    FenceRequest request = FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(dead));
     FenceSpy once = new FenceSpy();
     FenceHandle handle = fencer.fence(request, once);
     await().pollDelay(Duration.ofMillis(300)).until(() -> true);
@@ -336,8 +286,7 @@ class FencerTest {
 
   @Test
   void sameIncarnationIsMergedAndTheShorterDelayHolds() {
-    FenceSpy patient =
-        fence(FenceSpy.request(7, FenceMode.REBOOT, Duration.ofSeconds(20), LONG, List.of(one)));
+    FenceSpy patient = fence(FenceSpy.request(7, FenceMode.REBOOT, DELAY, LONG, List.of(one)));
     FenceSpy hasty = fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
     assertThat(hasty.end().confirmed()).isTrue();
     assertThat(patient.end().confirmed()).isTrue();
@@ -351,21 +300,23 @@ class FencerTest {
   void oneOfTwoMergedRequestsIsWithdrawnAlone() {
     FenceSpy spy = new FenceSpy();
     FenceRequest request =
-        FenceSpy.request(7, FenceMode.OFF, Duration.ofMillis(500), LONG, List.of(one));
+        FenceSpy.request(7, FenceMode.OFF, DELAY, DELAY.plus(LONG), List.of(one));
     fencer.fence(request, spy);
     FenceSpy other = new FenceSpy();
     FenceHandle handle = fencer.fence(request, other);
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isTrue();
     assertThat(other.end().ending()).isEqualTo(Ending.CANCELLED);
+    clock.skip(DELAY);
     assertThat(spy.end().confirmed()).isTrue();
   }
 
   @Test
   void laterIncarnationTakesOverAndIsConfirmedSeparately() {
-    first.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofMillis(800)));
+    first.faults(BmcFaults.lyingOne());
     FenceSpy old = fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
     await().until(() -> first.bmc.powerCommands() == 1);
     FenceSpy young = fence(FenceSpy.request(8, FenceMode.OFF, NONE, LONG, List.of(one)));
+    completePowerOff();
     assertThat(young.end().confirmed()).isTrue();
     assertThat(young.end().incarnation().number()).isEqualTo(8);
     assertThat(old.end().incarnation().number()).isEqualTo(7);
@@ -391,11 +342,12 @@ class FencerTest {
       value = FenceMode.class,
       names = {"OFF", "REBOOT"})
   void returnedNodeThatIsPoweredOffIsPoweredOnAgain(FenceMode mode) {
-    first.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofMillis(800)));
+    first.faults(BmcFaults.lyingOne());
     FenceSpy spy = new FenceSpy();
     FenceHandle handle = fencer.fence(FenceSpy.request(7, mode, NONE, LONG, List.of(one)), spy);
     await().until(() -> first.bmc.powerCommands() == 1);
     assertThat(handle.cancel(new Incarnation(8))).isFalse();
+    completePowerOff();
 
     FenceOutcome end = spy.end();
     assertThat(end.confirmed()).isTrue();
@@ -407,13 +359,14 @@ class FencerTest {
   /** A superseding request inherits the pending power-on. */
   @Test
   void nextRequestPowersOnAfterASupersededOne() {
-    first.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofMillis(800)));
+    first.faults(BmcFaults.lyingOne());
     fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
     await().until(() -> first.bmc.powerCommands() == 1);
     FenceSpy next = new FenceSpy();
     FenceHandle handle =
         fencer.fence(FenceSpy.request(8, FenceMode.REBOOT, NONE, LONG, List.of(one)), next);
     handle.cancel(new Incarnation(8));
+    completePowerOff();
 
     assertThat(next.end().ending()).isEqualTo(Ending.CANCELLED);
     assertThat(first.power.offs()).isEqualTo(1);
@@ -443,7 +396,7 @@ class FencerTest {
                 new NodeName("bob"),
                 new Incarnation(7),
                 FenceMode.REBOOT,
-                List.of(List.of(new IpmiDevice(new DeviceId("patient"), first.settings("admin")))),
+                List.of(List.of(one)),
                 NONE,
                 new Turns(hour, hour, hour, Turns.PROMPT),
                 LONG,
@@ -467,8 +420,8 @@ class FencerTest {
 
   @Test
   void oneSlowTargetDoesNotHoldUpAnother() {
-    first.faults(BmcFaults.deadOne());
-    FenceSpy slow = fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
+    FenceDevice dead = disconnectFirst();
+    FenceSpy slow = fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(dead)));
     FenceSpy quick = new FenceSpy();
     fencer.fence(
         new FenceRequest(

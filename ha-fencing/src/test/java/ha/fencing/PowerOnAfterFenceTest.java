@@ -1,20 +1,22 @@
 package ha.fencing;
 
+import static ha.fencing.TestTime.LONG;
+import static ha.fencing.TestTime.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import ha.fencing.FenceOutcome.Ending;
 import ha.fencing.FenceOutcome.OnPhase;
+import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceDevice;
-import ha.fencing.ipmi.IpmiDevice;
 import ha.fencing.ipmi.Rig;
 import ha.fencing.ipmi.sim.BmcFaults;
-import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,18 +24,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the power-on of a fenced node whose BMC has become unreachable. */
 class PowerOnAfterFenceTest {
   private static final Duration NONE = Duration.ZERO;
-  private static final Duration LONG = Duration.ofSeconds(30);
 
-  private final Fencer fencer = new Fencer(FencerSettings.DEFAULT, (node, attempt) -> {});
+  private final FencerClock clock = new FencerClock(FencerSettings.DEFAULT);
+  private final Fencer fencer = clock.fencer;
+  private final AtomicInteger powerOns = new AtomicInteger();
+
   private final Rig rig;
   private final FenceDevice one;
 
   PowerOnAfterFenceTest(@TempDir Path directory) {
     rig = new Rig(directory);
-    one =
-        new IpmiDevice(
-            new DeviceId("one"),
-            rig.settings("admin").withTimes(Duration.ofSeconds(1), Duration.ofSeconds(3), NONE));
+    one = rig.device();
   }
 
   @AfterEach
@@ -44,7 +45,9 @@ class PowerOnAfterFenceTest {
 
   @Test
   void failedOnPhaseIsReportedAndNotFatal() {
-    FenceSpy spy = losingItsBmcWhenOff(Duration.ofSeconds(5));
+    FenceSpy spy = losingItsBmcWhenOff(Integer.MAX_VALUE);
+    await().until(() -> powerOns.get() > 0);
+    clock.skip(LONG);
     assertThat(spy.end().confirmed()).isTrue();
     assertThat(spy.end().on()).isEqualTo(OnPhase.FAILED);
   }
@@ -52,9 +55,10 @@ class PowerOnAfterFenceTest {
   /** The BMC is unreachable for longer than the timeout of one attempt. */
   @Test
   void switchingOnIsRepeatedForAsLongAsTheFenceMayLast() {
-    FenceSpy spy = losingItsBmcWhenOff(LONG);
-    spy.off.join();
-    await().during(Duration.ofSeconds(4)).until(() -> !spy.finished.isDone());
+    FenceSpy spy = losingItsBmcWhenOff(1);
+    await().until(() -> powerOns.get() > 1);
+    assertThat(spy.finished).isNotDone();
+
     rig.faults(BmcFaults.NONE);
     assertThat(spy.end().on()).isEqualTo(OnPhase.DONE);
     assertThat(rig.power.isOn()).isTrue();
@@ -65,8 +69,8 @@ class PowerOnAfterFenceTest {
   void deviceActionAfterTheDeadlineIsNoticed() {
     rig.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofSeconds(4)));
     FenceSpy spy = new FenceSpy();
-    Duration tooShort = Duration.ofMillis(3500);
-    fencer.fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, tooShort, List.of(one)), spy);
+    FenceDevice late = clock.afterLogin(one, Duration.ofSeconds(3), Duration.ofMillis(3500));
+    fencer.fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(late)), spy);
     assertThat(spy.end().confirmed()).isTrue();
     int offs = rig.power.offs();
     await().during(Duration.ofSeconds(4)).until(() -> rig.power.isOn() && rig.power.offs() == offs);
@@ -76,21 +80,32 @@ class PowerOnAfterFenceTest {
   @Test
   void anOrderThatWasWithdrawnTooLateIsNotRepeated() {
     rig.faults(BmcFaults.lyingOne());
+    AtomicBoolean canceled = new AtomicBoolean();
+    FenceDevice lying =
+        FencerClock.withDeadline(one, "off", () -> Rig.endingPollsWhen(canceled::get));
     FenceSpy spy = new FenceSpy();
     FenceHandle handle =
-        fencer.fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)), spy);
+        fencer.fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(lying)), spy);
     await().until(() -> rig.bmc.powerCommands() == 1);
     handle.cancel(new Incarnation(8));
+    canceled.set(true);
 
     assertThat(spy.end().ending()).isEqualTo(Ending.CANCELLED);
     rig.faults(BmcFaults.NONE);
     await().during(Duration.ofSeconds(1)).until(() -> rig.power.offs() == 0);
   }
 
-  private FenceSpy losingItsBmcWhenOff(Duration timeout) {
+  private FenceSpy losingItsBmcWhenOff(int shortAttempts) {
+    FenceDevice device =
+        FencerClock.withDeadline(
+            one,
+            "on",
+            () ->
+                Deadline.after(
+                    powerOns.incrementAndGet() <= shortAttempts ? Duration.ofMillis(100) : LONG));
     FenceSpy spy = new FenceSpy();
     fencer.fence(
-        FenceSpy.request(7, FenceMode.REBOOT, NONE, timeout, List.of(one)),
+        FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(device)),
         new FenceProgress() {
           @Override
           public void offConfirmed(FenceOutcome soFar) {

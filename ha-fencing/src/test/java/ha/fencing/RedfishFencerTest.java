@@ -1,8 +1,9 @@
 package ha.fencing;
 
+import static ha.fencing.TestTime.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import ha.fencing.device.FenceDevice;
 import ha.fencing.redfish.RedfishFixture;
 import ha.fencing.redfish.sim.RedfishQuirk;
 import ha.model.Incarnation;
@@ -14,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** Complete fences over Redfish. */
 class RedfishFencerTest extends RedfishFixture {
-  private final Fencer fencer = new Fencer(FencerSettings.DEFAULT, (_, _) -> {});
+  private final FencerClock clock = new FencerClock(FencerSettings.DEFAULT);
+  private final Fencer fencer = clock.fencer;
   private final FenceSpy spy = new FenceSpy();
 
   @AfterEach
@@ -22,14 +24,14 @@ class RedfishFencerTest extends RedfishFixture {
     fencer.close();
   }
 
-  private FenceHandle fence(FenceMode mode, Duration timeout) {
-    return fencer.fence(FenceSpy.request(7, mode, Duration.ZERO, timeout, List.of(device())), spy);
+  private FenceHandle fence(FenceMode mode, FenceDevice device) {
+    return fencer.fence(FenceSpy.request(7, mode, Duration.ZERO, LONG, List.of(device)), spy);
   }
 
   @Test
   void aRebootEndsWithThePowerOn() {
     enable(RedfishQuirk.REFUSES_EARLY_POWER_ON);
-    fence(FenceMode.REBOOT, LONG);
+    fence(FenceMode.REBOOT, device());
     assertThat(spy.end().confirmed()).isTrue();
     assertThat(bmc.commands()).containsExactly("ForceOff", "On", "On");
     assertThat(power.isOn()).isTrue();
@@ -37,8 +39,9 @@ class RedfishFencerTest extends RedfishFixture {
 
   @Test
   void aCommandThatActsAfterTheTimeoutIsNoticed() {
-    bmc.behavior.powerOffDelay = SHORT;
-    fence(FenceMode.OFF, SHORT);
+    Duration timeout = Duration.ofSeconds(4);
+    bmc.behavior.powerOffDelay = timeout;
+    fence(FenceMode.OFF, clock.afterLogin(device(), timeout, timeout));
     assertThat(spy.end().confirmed()).isTrue();
     assertThat(power.isOn()).isFalse();
   }
@@ -47,8 +50,8 @@ class RedfishFencerTest extends RedfishFixture {
   void aFenceThatIsCanceledDuringASlowLoginSendsNothing() {
     bmc.behavior.responseTime = Duration.ofSeconds(1);
     int before = bmc.requests();
-    FenceHandle handle = fence(FenceMode.REBOOT, LONG);
-    await().atMost(LONG).until(() -> bmc.requests() > before);
+    FenceHandle handle = fence(FenceMode.REBOOT, device());
+    await().until(() -> bmc.requests() > before);
     handle.cancel(new Incarnation(8));
     bmc.behavior.responseTime = Duration.ZERO;
     assertThat(spy.end().ending()).isEqualTo(FenceOutcome.Ending.CANCELLED);

@@ -1,24 +1,31 @@
 package ha.fencing.device;
 
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
 /** A moment on this process's monotonic clock at which an operation must have ended. */
 public final class Deadline {
-  private final long nanos;
+  private final LongSupplier nanosLeft;
 
-  private Deadline(long nanos) {
-    this.nanos = nanos;
+  private Deadline(LongSupplier nanosLeft) {
+    this.nanosLeft = nanosLeft;
+  }
+
+  /** A deadline that the caller controls, so that a test can let it pass after an event. */
+  public static Deadline of(LongSupplier nanosLeft) {
+    return new Deadline(nanosLeft);
   }
 
   /** The moment {@code duration} from now. */
   public static Deadline after(Duration duration) {
-    return new Deadline(System.nanoTime() + duration.toNanos());
+    long end = System.nanoTime() + duration.toNanos();
+    return of(() -> end - System.nanoTime());
   }
 
   /** This deadline, or the moment {@code duration} from now if that comes first. */
   public Deadline atMost(Duration duration) {
     Deadline other = after(duration);
-    return other.nanos - nanos < 0 ? other : this;
+    return of(() -> Math.min(remainingNanos(), other.remainingNanos()));
   }
 
   /** Time left; zero once it has passed. */
@@ -28,7 +35,7 @@ public final class Deadline {
 
   /** Nanoseconds left; zero once it has passed. */
   public long remainingNanos() {
-    return Math.max(0, nanos - System.nanoTime());
+    return Math.max(0, nanosLeft.getAsLong());
   }
 
   /** Whether it has passed. */

@@ -1,9 +1,11 @@
 package ha.fencing.agent;
 
+import static ha.fencing.TestTime.await;
+import static ha.fencing.TestTime.generous;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import ha.fencing.Programs;
+import ha.fencing.TestTime;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.DeviceBuild;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,10 +52,6 @@ class AgentDeviceTest {
 
   AgentDeviceTest(@TempDir Path directory) {
     this.directory = directory;
-  }
-
-  private static Deadline seconds(int number) {
-    return Deadline.after(Duration.ofSeconds(number));
   }
 
   /** A device whose agent is a script; {@code $action}, {@code $plug} and so on are set. */
@@ -123,13 +122,13 @@ class AgentDeviceTest {
                               "cipher", "17",
                               "power-wait", "0")),
                       directory));
-      assertThat(device.monitor(Rig.TARGET, seconds(30)).success()).isTrue();
-      assertThat(device.off(Rig.TARGET, seconds(90)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+      assertThat(device.monitor(Rig.TARGET, generous()).success()).isTrue();
+      assertThat(device.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.OFF_CONFIRMED);
       assertThat(rig.power.isOn()).isFalse();
-      assertThat(device.off(Rig.TARGET, seconds(30)).cause()).isEqualTo(Cause.ALREADY_OFF);
-      assertThat(device.on(Rig.TARGET, seconds(30)).cause()).isEqualTo(Cause.ON_CONFIRMED);
+      assertThat(device.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.ALREADY_OFF);
+      assertThat(device.on(Rig.TARGET, generous()).cause()).isEqualTo(Cause.ON_CONFIRMED);
       rig.faults(BmcFaults.of(f -> f.wrongPassword = true));
-      FenceResult refused = device.off(Rig.TARGET, seconds(30));
+      FenceResult refused = device.off(Rig.TARGET, generous());
       assertThat(refused.cause()).isEqualTo(Cause.UNREACHABLE);
       assertThat(refused.toString()).doesNotContain(Rig.PASSWORD);
     }
@@ -140,8 +139,8 @@ class AgentDeviceTest {
     Programs.need("fence_dummy", "fence-agents");
     Path status = Files.writeString(directory.resolve("status"), "on");
     FenceDevice device = built(build("fence_dummy", Map.of("status-file", status.toString())));
-    assertThat(device.status(Rig.TARGET, seconds(30)).power()).isEqualTo(PowerState.ON);
-    assertThat(device.off(Rig.TARGET, seconds(30)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+    assertThat(device.status(Rig.TARGET, generous()).power()).isEqualTo(PowerState.ON);
+    assertThat(device.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.OFF_CONFIRMED);
     assertThat(Files.readString(status)).contains("off");
   }
 
@@ -161,8 +160,14 @@ class AgentDeviceTest {
 
   @Test
   void successWithoutEffectIsStillOn() throws IOException {
-    FenceDevice device = scripted("[ $action = status ] && exit 0; exit 0\n", Map.of());
-    assertThat(device.off(Rig.TARGET, seconds(3)).cause()).isEqualTo(Cause.STILL_ON);
+    FenceDevice device =
+        scripted("[ $action = status ] && echo >> $here/readings; exit 0\n", Map.of());
+    Deadline deadline = TestTime.expiringWhen(() -> size("readings") > 2);
+    assertThat(device.off(Rig.TARGET, deadline).cause()).isEqualTo(Cause.STILL_ON);
+  }
+
+  private long size(String file) {
+    return directory.resolve(file).toFile().length();
   }
 
   @Test
@@ -172,14 +177,14 @@ class AgentDeviceTest {
             "[ $action = status ] && [ -e $here/off ] && exit 2; [ $action = status ] && exit 0;"
                 + " touch $here/off; exit 1\n",
             Map.of());
-    assertThat(device.off(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+    assertThat(device.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.OFF_CONFIRMED);
   }
 
   @Test
   void statusThatFailsIsNeverOff() throws IOException {
     FenceDevice device =
         scripted("[ $action = status ] && { echo broken >&2; exit 1; }; exit 0\n", Map.of());
-    FenceResult result = device.off(Rig.TARGET, seconds(3));
+    FenceResult result = device.off(Rig.TARGET, generous());
     assertThat(result.off()).isFalse();
     assertThat(result.power()).isEqualTo(PowerState.UNKNOWN);
     assertThat(result.detail()).contains("broken");
@@ -190,7 +195,7 @@ class AgentDeviceTest {
   void nodeWhoseStateCannotBeReadIsNotSwitchedOff() throws IOException {
     FenceDevice device =
         scripted("[ $action = off ] && touch $here/shot; [ $action = off ]\n", Map.of());
-    assertThat(device.off(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.UNREACHABLE);
+    assertThat(device.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.UNREACHABLE);
     assertThat(directory.resolve("shot")).doesNotExist();
   }
 
@@ -201,16 +206,16 @@ class AgentDeviceTest {
             METADATA.replace("<action name=\"status\"/>", ""),
             "touch $here/shot\n",
             Map.of("trust-agent", "yes"));
-    assertThat(device.off(Rig.TARGET, seconds(20), () -> false).cause()).isEqualTo(Cause.CANCELLED);
+    assertThat(device.off(Rig.TARGET, generous(), () -> false).cause()).isEqualTo(Cause.CANCELLED);
     assertThat(directory.resolve("shot")).doesNotExist();
-    assertThat(device.off(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+    assertThat(device.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.OFF_CONFIRMED);
   }
 
   /** Otherwise, a network outage of a few minutes would exhaust the node's power-off limit. */
   @Test
   void unreachableDeviceDoesNotCountAsAPowerOff() throws IOException {
     FenceDevice device = scripted("echo 'Unable to connect/login' >&2; exit 1\n", Map.of());
-    FenceResult result = device.off(Rig.TARGET, seconds(3));
+    FenceResult result = device.off(Rig.TARGET, generous());
     assertThat(result.cause()).isEqualTo(Cause.UNREACHABLE);
     assertThat(result.cause().mayHaveActed()).isFalse();
     assertThat(result.detail()).contains("Unable to connect");
@@ -223,9 +228,17 @@ class AgentDeviceTest {
             "[ $action = status ] && exit 0;"
                 + " sleep 300 & echo $! > $here/child; echo $$ > $here/parent; wait\n",
             Map.of());
-    long from = System.nanoTime();
-    FenceResult result = device.off(Rig.TARGET, seconds(3));
-    assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(Duration.ofSeconds(8));
+    AtomicBoolean sending = new AtomicBoolean();
+    Deadline deadline =
+        TestTime.expiringWhen(() -> {
+          if (sending.get()) {
+            await().until(() -> size("parent") > 0);
+          }
+          return sending.get();
+        });
+    Deadline hung = Deadline.after(Duration.ofSeconds(30));
+    FenceResult result = device.off(Rig.TARGET, deadline, () -> !sending.getAndSet(true));
+    assertThat(hung.passed()).isFalse();
     assertThat(result.off()).isFalse();
     for (String who : List.of("child", "parent")) {
       long pid = Long.parseLong(Files.readString(directory.resolve(who)).strip());
@@ -241,7 +254,7 @@ class AgentDeviceTest {
   @Test
   void strayChildrenOfAnEndedAgentAreKilled() throws IOException {
     FenceDevice device = scripted("sleep 300 & echo $! > $here/child; exit 2\n", Map.of());
-    assertThat(device.status(Rig.TARGET, seconds(20)).power()).isEqualTo(PowerState.OFF);
+    assertThat(device.status(Rig.TARGET, generous()).power()).isEqualTo(PowerState.OFF);
     long pid = Long.parseLong(Files.readString(directory.resolve("child")).strip());
     await().until(() -> !running(pid));
   }
@@ -249,7 +262,7 @@ class AgentDeviceTest {
   @Test
   void endlessOutputIsCutOff() throws IOException {
     FenceDevice device = scripted("head -c 50000000 /dev/zero | tr '\\0' x; exit 2\n", Map.of());
-    assertThat(device.status(Rig.TARGET, seconds(30)).power()).isEqualTo(PowerState.OFF);
+    assertThat(device.status(Rig.TARGET, generous()).power()).isEqualTo(PowerState.OFF);
   }
 
   @Test
@@ -264,7 +277,7 @@ class AgentDeviceTest {
                 + " >> $here/seen\n"
                 + "echo \"login with $password refused\" >&2; exit 1\n",
             Map.of("password-file", "password"));
-    FenceResult result = device.status(Rig.TARGET, seconds(20));
+    FenceResult result = device.status(Rig.TARGET, generous());
     assertThat(directory.resolve("got")).exists();
     assertThat(result.detail()).contains("refused").doesNotContain(Rig.PASSWORD);
     assertThat(Files.readString(directory.resolve("seen")))
@@ -277,9 +290,9 @@ class AgentDeviceTest {
   void plugComesFromTheHostMap() throws IOException {
     FenceDevice device =
         scripted("[ \"$plug\" = 4 ] && exit 2; exit 0\n", Map.of("host-map", "alice:3;bob:4"));
-    assertThat(device.status(Rig.TARGET, seconds(20)).power()).isEqualTo(PowerState.OFF);
+    assertThat(device.status(Rig.TARGET, generous()).power()).isEqualTo(PowerState.OFF);
     FenceDevice other = scripted("exit 2\n", Map.of("host-map", "alice:3"));
-    assertThat(other.off(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.BAD_CONFIGURATION);
+    assertThat(other.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.BAD_CONFIGURATION);
   }
 
   /** Pacemaker does the same, and most devices identify nodes by name. */
@@ -295,7 +308,7 @@ class AgentDeviceTest {
   }
 
   private String toldBy(FenceDevice device) throws IOException {
-    assertThat(device.status(Rig.TARGET, seconds(20)).power()).isEqualTo(PowerState.OFF);
+    assertThat(device.status(Rig.TARGET, generous()).power()).isEqualTo(PowerState.OFF);
     return Files.readString(directory.resolve("told")).strip();
   }
 
@@ -307,7 +320,7 @@ class AgentDeviceTest {
             knowing,
             "[ \"$missing_as_off\" = 1 ] && exit 2; exit 1\n",
             Map.of("missing-as-off", "1"));
-    assertThat(device.off(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.UNREACHABLE);
+    assertThat(device.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.UNREACHABLE);
     Programs.need("fence_zvmip", "fence-agents");
     assertThat(problems(build("fence_zvmip", Map.of("ip", "x"))).toString()).contains("host-map");
     assertThat(problems(build("fence_mpath", Map.of("unfence", "true"))).toString())
@@ -344,7 +357,7 @@ class AgentDeviceTest {
   void agentThatCannotSwitchOnIsNotAskedTo() throws IOException {
     FenceDevice device =
         scripted(METADATA.replace("name=\"on\"", "name=\"reboot\""), "exit 1\n", Map.of());
-    assertThat(device.on(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.ON_CONFIRMED);
+    assertThat(device.on(Rig.TARGET, generous()).cause()).isEqualTo(Cause.ON_CONFIRMED);
   }
 
   /** Otherwise, a node that was never unfenced reads as off, and a fenced one regains access. */

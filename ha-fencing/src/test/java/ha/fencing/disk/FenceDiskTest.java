@@ -1,9 +1,11 @@
 package ha.fencing.disk;
 
+import static ha.fencing.TestTime.LONG;
+import static ha.fencing.TestTime.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
+import ha.fencing.TestTime;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceDevice;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -37,7 +40,7 @@ final class FenceDiskTest {
   private static final Duration COUNTDOWN = Duration.ofSeconds(1);
   private static final Duration LOSS = Duration.ofSeconds(3);
   private static final Duration MARGIN = Duration.ofMillis(200);
-  private static final Duration LONG = Duration.ofSeconds(30);
+
   private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
 
   @TempDir(cleanup = CleanupMode.ALWAYS)
@@ -65,16 +68,31 @@ final class FenceDiskTest {
     return poller;
   }
 
+  /** An attempt whose deadline passes as soon as its disk thread has written the message. */
+  private FenceResult offUntilWritten() {
+    Thread caller = Thread.currentThread();
+    CompletableFuture<Thread> writer = new CompletableFuture<>();
+    Deadline deadline =
+        TestTime.expiringWhen(() -> {
+          boolean expires = writer.isDone() && Thread.currentThread().equals(caller);
+          if (expires) {
+            await().until(() -> !writer.join().isAlive());
+          }
+          return expires;
+        });
+    return device.off(TARGET, deadline, () -> writer.complete(Thread.currentThread()));
+  }
+
   @Test
   void nodeThatReadsTheMessageCountsAsOffOnlyAfterItsWatchdogTimeout() {
     try (DiskSlotPoller bob = bobWatches()) {
-      assertThat(bob.readable()).isTrue();
+      await().until(bob::readable);
       long began = System.nanoTime();
-      FenceResult early = device.off(TARGET, Deadline.after(Duration.ofMillis(300)));
+      FenceResult early = offUntilWritten();
       assertThat(early.off()).isFalse();
       assertThat(early.cause().mayHaveActed()).as("bob obeys all the same").isTrue();
       assertThat(early.detail()).contains("s remaining");
-      await().atMost(LOSS).until(() -> bob.resetMessage().isPresent());
+      await().until(() -> bob.resetMessage().isPresent());
       assertThat(bob.resetMessage().orElseThrow()).contains("alice wrote a fence message");
 
       FenceResult off = device.off(TARGET, Deadline.after(LONG));
@@ -169,15 +187,15 @@ final class FenceDiskTest {
   @Test
   void overwrittenMessageConfirmsNoFence() throws IOException {
     try (DiskSlotPoller bob = bobWatches()) {
-      assertThat(device.off(TARGET, Deadline.after(Duration.ofMillis(300))).off()).isFalse();
+      assertThat(offUntilWritten().off()).isFalse();
       try (FenceDisk disk = FenceDisk.open(path)) {
         disk.send(BOB, DiskMessage.Kind.CLEAR, Incarnation.UNKNOWN, "root@alice", AT, "");
       }
 
-      FenceResult after = device.off(TARGET, Deadline.after(Duration.ofMillis(500)));
+      FenceResult after = offUntilWritten();
 
       assertThat(after.off()).isFalse();
-      assertThat(bob.readable()).isTrue();
+      await().until(bob::readable);
     }
   }
 

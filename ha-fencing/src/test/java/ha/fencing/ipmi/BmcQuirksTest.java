@@ -1,7 +1,8 @@
 package ha.fencing.ipmi;
 
+import static ha.fencing.TestTime.LONG;
+import static ha.fencing.TestTime.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
@@ -23,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests BMCs that deviate from the IPMI specification. */
 class BmcQuirksTest {
-  private static final Duration LONG = Duration.ofSeconds(20);
 
   private final Rig rig;
 

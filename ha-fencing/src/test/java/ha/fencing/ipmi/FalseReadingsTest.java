@@ -1,5 +1,6 @@
 package ha.fencing.ipmi;
 
+import static ha.fencing.TestTime.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.fencing.Fencer;
@@ -25,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A BMC that takes a while to cut the power, and reports off for a running host. */
 class FalseReadingsTest {
-  private static final Duration LONG = Duration.ofSeconds(30);
 
   private final MemoryPower power = new MemoryPower(true);
   private final AtomicInteger readings = new AtomicInteger();

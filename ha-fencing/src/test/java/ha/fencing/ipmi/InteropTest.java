@@ -1,20 +1,19 @@
 package ha.fencing.ipmi;
 
+import static ha.fencing.TestTime.await;
+import static ha.fencing.TestTime.generous;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import ha.fencing.Programs;
 import ha.fencing.Programs.Ran;
 import ha.fencing.device.Cause;
-import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.PowerState;
 import ha.fencing.ipmi.sim.BmcFaults;
 import ha.fencing.ipmi.sim.PowerSwitch;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,7 @@ class InteropTest {
   }
 
   /** Power commands are accepted and ignored. */
-  private record Stuck() implements PowerSwitch {
+  private record Stuck(AtomicInteger readings) implements PowerSwitch {
     @Override
     public void powerOff() {}
 
@@ -47,12 +46,9 @@ class InteropTest {
 
     @Override
     public boolean isOn() {
+      readings.incrementAndGet();
       return true;
     }
-  }
-
-  private static Deadline soon() {
-    return Deadline.after(Duration.ofSeconds(20));
   }
 
   private Ran ipmitool(String suite, String... command) throws Exception {
@@ -142,18 +138,20 @@ class InteropTest {
   void clientWorksWithIpmiSim() throws IOException {
     Programs.need("ipmi_sim", "openipmi");
     try (IpmiSim sim = IpmiSim.of(directory.resolve("sim"), rig.power)) {
-      IpmiSettings settings = IpmiSettings.of("127.0.0.1", sim.port(), "admin", rig.passwordFile);
+      IpmiSettings settings = Rig.settings(sim.port(), "admin", rig.passwordFile);
       IpmiDevice device = rig.device(settings);
       // ipmi_sim refuses suite 17, so the first call must fall back to suite 3.
-      assertThat(device.off(Rig.TARGET, soon()).cause()).isEqualTo(Cause.OFF_CONFIRMED);
-      assertThat(device.systemGuid(soon())).hasValue("a-guid-of-a-bmc\0".getBytes(US_ASCII));
+      assertThat(device.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+      assertThat(device.systemGuid(generous())).hasValue("a-guid-of-a-bmc\0".getBytes(US_ASCII));
       assertThat(rig.power.offs()).isEqualTo(1);
-      assertThat(device.off(Rig.TARGET, soon()).cause()).isEqualTo(Cause.ALREADY_OFF);
-      assertThat(device.on(Rig.TARGET, soon()).cause()).isEqualTo(Cause.ON_CONFIRMED);
-      assertThat(device.status(Rig.TARGET, soon()).power()).isEqualTo(PowerState.ON);
-      assertThat(device.status(Rig.TARGET, soon()).detail()).contains("suite 3");
+      assertThat(device.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.ALREADY_OFF);
+      assertThat(device.on(Rig.TARGET, generous()).cause()).isEqualTo(Cause.ON_CONFIRMED);
+      assertThat(device.status(Rig.TARGET, generous()).power()).isEqualTo(PowerState.ON);
+      assertThat(device.status(Rig.TARGET, generous()).detail()).contains("suite 3");
       assertThat(
-              rig.device(settings.with(CipherSuitePolicy.ONLY_17)).off(Rig.TARGET, soon()).cause())
+              rig.device(settings.with(CipherSuitePolicy.ONLY_17))
+                  .off(Rig.TARGET, generous())
+                  .cause())
           .isEqualTo(Cause.CIPHER);
     }
   }
@@ -162,13 +160,13 @@ class InteropTest {
   void ipmiSimTakesAnotherPassword() throws IOException {
     Programs.need("ipmi_sim", "openipmi");
     try (IpmiSim sim = IpmiSim.of(directory.resolve("sim"), rig.power)) {
-      IpmiDevice former =
-          rig.device(IpmiSettings.of("127.0.0.1", sim.port(), "admin", rig.passwordFile));
+      IpmiDevice former = rig.device(Rig.settings(sim.port(), "admin", rig.passwordFile));
       // ipmi_sim changes only the first 16 bytes of a password.
-      FenceResult cut = former.changePassword(rig.secret("long", "twenty-bytes-exactly"), soon());
+      FenceResult cut =
+          former.changePassword(rig.secret("long", "twenty-bytes-exactly"), generous());
       assertThat(cut.cause()).isEqualTo(Cause.BAD_PASSWORD);
       assertThat(cut.detail()).contains("16 bytes or fewer", "the previous password was restored");
-      assertThat(former.monitor(Rig.TARGET, soon()).cause()).isEqualTo(Cause.ON_CONFIRMED);
+      assertThat(former.monitor(Rig.TARGET, generous()).cause()).isEqualTo(Cause.ON_CONFIRMED);
     }
   }
 
@@ -193,20 +191,20 @@ class InteropTest {
 
   private void takesAnotherPassword(int port, String fresh) {
     Path file = rig.secret("fresh", fresh);
-    IpmiDevice former = rig.device(IpmiSettings.of("127.0.0.1", port, "admin", rig.passwordFile));
-    IpmiDevice other = rig.device(IpmiSettings.of("127.0.0.1", port, "admin", file));
-    assertThat(other.monitor(Rig.TARGET, soon()).cause()).isEqualTo(Cause.BAD_PASSWORD);
-    assertThat(former.changePassword(file, soon()).cause()).isEqualTo(Cause.ON_CONFIRMED);
-    assertThat(other.monitor(Rig.TARGET, soon()).cause()).isEqualTo(Cause.ON_CONFIRMED);
-    assertThat(former.monitor(Rig.TARGET, soon()).cause()).isEqualTo(Cause.BAD_PASSWORD);
+    IpmiDevice former = rig.device(Rig.settings(port, "admin", rig.passwordFile));
+    IpmiDevice other = rig.device(Rig.settings(port, "admin", file));
+    assertThat(other.monitor(Rig.TARGET, generous()).cause()).isEqualTo(Cause.BAD_PASSWORD);
+    assertThat(former.changePassword(file, generous()).cause()).isEqualTo(Cause.ON_CONFIRMED);
+    assertThat(other.monitor(Rig.TARGET, generous()).cause()).isEqualTo(Cause.ON_CONFIRMED);
+    assertThat(former.monitor(Rig.TARGET, generous()).cause()).isEqualTo(Cause.BAD_PASSWORD);
   }
 
   @Test
   void onlyAnAdministratorChangesPasswords() {
     Path file = rig.secret("fresh", "another");
     IpmiDevice device = rig.device(rig.settings("oper"));
-    assertThat(device.changePassword(file, soon()).cause()).isEqualTo(Cause.PRIVILEGE);
-    assertThat(device.monitor(Rig.TARGET, soon()).cause()).isEqualTo(Cause.ON_CONFIRMED);
+    assertThat(device.changePassword(file, generous()).cause()).isEqualTo(Cause.PRIVILEGE);
+    assertThat(device.monitor(Rig.TARGET, generous()).cause()).isEqualTo(Cause.ON_CONFIRMED);
   }
 
   /** A server whose power supply ignores a power-on that comes too early. */
@@ -235,10 +233,9 @@ class InteropTest {
     Programs.need("ipmi_sim", "openipmi");
     Hasty power = new Hasty();
     try (IpmiSim sim = IpmiSim.of(directory.resolve("sim"), power)) {
-      IpmiDevice device =
-          rig.device(IpmiSettings.of("127.0.0.1", sim.port(), "admin", rig.passwordFile));
-      assertThat(device.off(Rig.TARGET, soon()).cause()).isEqualTo(Cause.OFF_CONFIRMED);
-      assertThat(device.on(Rig.TARGET, soon()).cause()).isEqualTo(Cause.ON_CONFIRMED);
+      IpmiDevice device = rig.device(Rig.settings(sim.port(), "admin", rig.passwordFile));
+      assertThat(device.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+      assertThat(device.on(Rig.TARGET, generous()).cause()).isEqualTo(Cause.ON_CONFIRMED);
       assertThat(power.ons).hasValue(2);
     }
   }
@@ -246,21 +243,22 @@ class InteropTest {
   @Test
   void causesAreTheSameWithIpmiSim() throws IOException {
     Programs.need("ipmi_sim", "openipmi");
-    try (IpmiSim sim = IpmiSim.of(directory.resolve("sim"), new Stuck())) {
+    AtomicInteger readings = new AtomicInteger();
+    try (IpmiSim sim = IpmiSim.of(directory.resolve("sim"), new Stuck(readings))) {
       Path wrong = Rig.secret(directory, "w", "not-it");
       assertThat(
-              rig.device(IpmiSettings.of("127.0.0.1", sim.port(), "admin", wrong))
-                  .off(Rig.TARGET, soon())
+              rig.device(Rig.settings(sim.port(), "admin", wrong))
+                  .off(Rig.TARGET, generous())
                   .cause())
           .isEqualTo(Cause.BAD_PASSWORD);
       assertThat(
-              rig.device(IpmiSettings.of("127.0.0.1", sim.port(), "nobody", wrong))
-                  .off(Rig.TARGET, soon())
+              rig.device(Rig.settings(sim.port(), "nobody", wrong))
+                  .off(Rig.TARGET, generous())
                   .cause())
           .isEqualTo(Cause.BAD_USER);
       assertThat(
-              rig.device(IpmiSettings.of("127.0.0.1", sim.port(), "admin", rig.passwordFile))
-                  .off(Rig.TARGET, Deadline.after(Duration.ofSeconds(6)))
+              rig.device(Rig.settings(sim.port(), "admin", rig.passwordFile))
+                  .off(Rig.TARGET, Rig.endingPollsWhen(() -> readings.get() > 2))
                   .cause())
           .isEqualTo(Cause.STILL_ON);
     }

@@ -1,8 +1,10 @@
 package ha.fencing.ipmi;
 
+import static ha.fencing.TestTime.await;
+import static ha.fencing.TestTime.generous;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import ha.fencing.TestTime;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceResult;
@@ -28,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,28 +52,24 @@ class IpmiDeviceTest {
     rig.close();
   }
 
-  private static Deadline seconds(int number) {
-    return Deadline.after(Duration.ofSeconds(number));
-  }
-
   @ParameterizedTest
   @EnumSource(CipherSuitePolicy.class)
   void offIsReadBackWithEverySuite(CipherSuitePolicy suite) {
     IpmiDevice device = rig.device(rig.settings("admin").with(suite));
-    assertThat(device.off(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+    assertThat(device.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.OFF_CONFIRMED);
     assertThat(rig.power.offs()).isEqualTo(1);
-    assertThat(device.off(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.ALREADY_OFF);
-    assertThat(device.status(Rig.TARGET, seconds(20)).power()).isEqualTo(PowerState.OFF);
-    assertThat(device.on(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.ON_CONFIRMED);
-    assertThat(device.status(Rig.TARGET, seconds(20)).power()).isEqualTo(PowerState.ON);
+    assertThat(device.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.ALREADY_OFF);
+    assertThat(device.status(Rig.TARGET, generous()).power()).isEqualTo(PowerState.OFF);
+    assertThat(device.on(Rig.TARGET, generous()).cause()).isEqualTo(Cause.ON_CONFIRMED);
+    assertThat(device.status(Rig.TARGET, generous()).power()).isEqualTo(PowerState.ON);
     assertThat(rig.bmc.powerCommands()).as("also the power-off when it was off").isEqualTo(3);
   }
 
   @Test
   void operatorSuffices() {
     IpmiDevice device = rig.device(rig.settings("oper"));
-    assertThat(device.monitor(Rig.TARGET, seconds(20)).success()).isTrue();
-    assertThat(device.off(Rig.TARGET, seconds(20)).off()).isTrue();
+    assertThat(device.monitor(Rig.TARGET, generous()).success()).isTrue();
+    assertThat(device.off(Rig.TARGET, generous()).off()).isTrue();
   }
 
   @Test
@@ -81,7 +80,7 @@ class IpmiDeviceTest {
     assertThat(rig.off().detail()).contains("suite 3");
     // Remembered: the next session begins with 3 although 17 is offered again.
     rig.faults(BmcFaults.NONE);
-    assertThat(rig.device().status(Rig.TARGET, seconds(20)).detail()).contains("suite 3");
+    assertThat(rig.device().status(Rig.TARGET, generous()).detail()).contains("suite 3");
   }
 
   @Test
@@ -89,7 +88,7 @@ class IpmiDeviceTest {
     rig.faults(BmcFaults.of(f -> f.suites = Set.of(CipherSuite.SUITE_3)));
     FenceResult result =
         rig.device(rig.settings("admin").with(CipherSuitePolicy.ONLY_17))
-            .off(Rig.TARGET, seconds(20));
+            .off(Rig.TARGET, generous());
     assertThat(result.cause()).isEqualTo(Cause.CIPHER);
     assertThat(rig.power.isOn()).isTrue();
   }
@@ -105,19 +104,19 @@ class IpmiDeviceTest {
 
   @Test
   void unknownUserIsSaid() {
-    assertThat(rig.device(rig.settings("nobody")).off(Rig.TARGET, seconds(20)).cause())
+    assertThat(rig.device(rig.settings("nobody")).off(Rig.TARGET, generous()).cause())
         .isEqualTo(Cause.BAD_USER);
   }
 
   @Test
   void lowPrivilegeIsSaid() {
-    assertThat(rig.device(rig.settings("viewer")).off(Rig.TARGET, seconds(20)).cause())
+    assertThat(rig.device(rig.settings("viewer")).off(Rig.TARGET, generous()).cause())
         .isEqualTo(Cause.PRIVILEGE);
     IpmiDevice reader =
         rig.device(settings(rig.settings("viewer"), Optional.empty(), Privilege.USER));
-    assertThat(reader.status(Rig.TARGET, seconds(20)).power()).isEqualTo(PowerState.ON);
-    assertThat(reader.monitor(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.PRIVILEGE);
-    assertThat(reader.off(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.PRIVILEGE);
+    assertThat(reader.status(Rig.TARGET, generous()).power()).isEqualTo(PowerState.ON);
+    assertThat(reader.monitor(Rig.TARGET, generous()).cause()).isEqualTo(Cause.PRIVILEGE);
+    assertThat(reader.off(Rig.TARGET, generous()).cause()).isEqualTo(Cause.PRIVILEGE);
     assertThat(rig.power.isOn()).isTrue();
   }
 
@@ -156,12 +155,12 @@ class IpmiDeviceTest {
             .listen(free)
             .kg(new byte[] {1, 2, 3})
             .start()) {
-      IpmiSettings settings = IpmiSettings.of("127.0.0.1", keyed.port(), "admin", rig.passwordFile);
-      assertThat(rig.device(settings).off(Rig.TARGET, seconds(20)).cause())
+      IpmiSettings settings = Rig.settings(keyed.port(), "admin", rig.passwordFile);
+      assertThat(rig.device(settings).off(Rig.TARGET, generous()).cause())
           .isEqualTo(Cause.BAD_PASSWORD);
       IpmiSettings right =
           settings(settings, Optional.of(rig.secret("kg", "0x010203")), Privilege.OPERATOR);
-      assertThat(rig.device(right).off(Rig.TARGET, seconds(20)).cause())
+      assertThat(rig.device(right).off(Rig.TARGET, generous()).cause())
           .isEqualTo(Cause.OFF_CONFIRMED);
     }
   }
@@ -169,11 +168,10 @@ class IpmiDeviceTest {
   @Test
   void deadBmcIsUnreachableAtTheDeadline() {
     rig.faults(BmcFaults.deadOne());
-    long from = System.nanoTime();
-    FenceResult result = rig.off(SHORT);
-    Duration took = Duration.ofNanos(System.nanoTime() - from);
+    Deadline earliest = Deadline.after(Duration.ofMillis(1900));
+    FenceResult result = TestTime.endingAt(SHORT, rig::off);
     assertThat(result.cause()).isEqualTo(Cause.UNREACHABLE);
-    assertThat(took).isBetween(Duration.ofMillis(1900), Duration.ofMillis(3500));
+    assertThat(earliest.passed()).isTrue();
   }
 
   /** A timeout would count as a power command that may have been carried out. */
@@ -193,7 +191,7 @@ class IpmiDeviceTest {
     IpmiSettings settings =
         IpmiSettings.of("127.0.0.1", port, "admin", rig.passwordFile)
             .withTimes(Duration.ofSeconds(1), Duration.ofSeconds(20), Duration.ZERO);
-    FenceResult result = rig.device(settings).off(Rig.TARGET, seconds(20));
+    FenceResult result = rig.device(settings).off(Rig.TARGET, generous());
     assertThat(result.cause()).isEqualTo(Cause.UNREACHABLE);
     assertThat(result.detail()).contains("port is closed");
   }
@@ -201,7 +199,7 @@ class IpmiDeviceTest {
   @Test
   void lyingBmcIsNeverOff() {
     rig.faults(BmcFaults.lyingOne());
-    FenceResult result = rig.off(SHORT);
+    FenceResult result = rig.off(rig.afterSomePolls());
     assertThat(result.cause()).isEqualTo(Cause.STILL_ON);
     assertThat(rig.bmc.powerCommands()).isEqualTo(1);
   }
@@ -223,7 +221,8 @@ class IpmiDeviceTest {
     assertThat(rig.off().cause()).isEqualTo(Cause.OFF_CONFIRMED);
     rig.power.powerOn();
     rig.bmc.busyFor(100_000);
-    assertThat(rig.off(SHORT).cause()).isEqualTo(Cause.BUSY);
+    assertThat(rig.off(TestTime.frozenWhen(() -> true, Duration.ofMillis(100))).cause())
+        .isEqualTo(Cause.BUSY);
   }
 
   @Test
@@ -243,7 +242,7 @@ class IpmiDeviceTest {
   @Test
   void notInThisStateLeavesItToThePowerState() {
     rig.faults(BmcFaults.of(f -> f.chassisCompletion = IpmiCodes.NOT_IN_THIS_STATE));
-    assertThat(rig.off(SHORT).cause()).isEqualTo(Cause.STILL_ON);
+    assertThat(rig.off(rig.afterSomePolls()).cause()).isEqualTo(Cause.STILL_ON);
   }
 
   @Test
@@ -261,14 +260,14 @@ class IpmiDeviceTest {
   @Test
   void slowBmcIsNotTakenForAWrongPassword() {
     rig.faults(BmcFaults.of(f -> f.replyDelay = Duration.ofMillis(700)));
-    assertThat(rig.off(Duration.ofSeconds(30)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+    assertThat(rig.off().cause()).isEqualTo(Cause.OFF_CONFIRMED);
     assertThat(rig.bmc.powerCommands()).isEqualTo(1);
   }
 
   @Test
   void blockedBmcExecutesOnce() {
     rig.faults(BmcFaults.of(f -> f.commandTime = Duration.ofMillis(600)));
-    assertThat(rig.off(Duration.ofSeconds(30)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+    assertThat(rig.off().cause()).isEqualTo(Cause.OFF_CONFIRMED);
     assertThat(rig.bmc.powerCommands()).isEqualTo(1);
   }
 
@@ -280,9 +279,9 @@ class IpmiDeviceTest {
           f.commandTime = Duration.ofSeconds(3);
           f.sloppy = true;
         }));
-    long from = System.nanoTime();
+
     assertThat(rig.off().cause()).isEqualTo(Cause.OFF_CONFIRMED);
-    assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(Duration.ofSeconds(14));
+    assertThat(rig.readings).as("the BMC reads once itself before it switches").hasValue(3 + 1);
     assertThat(rig.bmc.powerCommands()).isEqualTo(1);
   }
 
@@ -293,7 +292,7 @@ class IpmiDeviceTest {
           f.commandTime = Duration.ofSeconds(2);
           f.pingless = true;
         }));
-    assertThat(rig.off().cause()).isEqualTo(Cause.OFF_CONFIRMED);
+    assertThat(rig.off(Duration.ofSeconds(20)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
     assertThat(rig.bmc.powerCommands()).isEqualTo(1);
   }
 
@@ -307,10 +306,9 @@ class IpmiDeviceTest {
   @Test
   void settleTimeIsWaited() {
     IpmiSettings settings =
-        rig.settings("admin")
-            .withTimes(Duration.ofSeconds(5), Duration.ofSeconds(20), Duration.ofMillis(300));
+        rig.settings("admin").withTimes(TestTime.LONG, TestTime.LONG, Duration.ofMillis(300));
     long from = System.nanoTime();
-    assertThat(rig.device(settings).off(Rig.TARGET, seconds(20)).off()).isTrue();
+    assertThat(rig.device(settings).off(Rig.TARGET, generous()).off()).isTrue();
     assertThat(Duration.ofNanos(System.nanoTime() - from)).isGreaterThan(Duration.ofMillis(299));
   }
 
@@ -318,9 +316,11 @@ class IpmiDeviceTest {
   void oneOperationAtATimePerBmc() throws Exception {
     rig.faults(BmcFaults.lyingOne());
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      Future<FenceResult> first = threads.submit(() -> rig.off(SHORT));
+      AtomicBoolean refused = new AtomicBoolean();
+      Future<FenceResult> first = threads.submit(() -> rig.off(Rig.endingPollsWhen(refused::get)));
       await().until(() -> rig.bmc.powerCommands() == 1);
       FenceResult second = rig.off(Duration.ofMillis(200));
+      refused.set(true);
       assertThat(second.cause()).isEqualTo(Cause.BUSY);
       assertThat(first.get().cause()).isEqualTo(Cause.STILL_ON);
     }
@@ -342,13 +342,13 @@ class IpmiDeviceTest {
             .listen(new InetSocketAddress(InetAddress.ofLiteral("::1"), 0))
             .start()) {
       IpmiSettings settings = IpmiSettings.of("::1", six.port(), "admin", rig.passwordFile);
-      assertThat(rig.device(settings).off(Rig.TARGET, seconds(20)).cause())
+      assertThat(rig.device(settings).off(Rig.TARGET, generous()).cause())
           .isEqualTo(Cause.OFF_CONFIRMED);
     }
   }
 
   @Test
   void warmUpRehearsesAnOff() {
-    assertThat(IpmiWarmUp.warmUp(Duration.ofSeconds(20)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+    assertThat(IpmiWarmUp.warmUp(TestTime.LONG).cause()).isEqualTo(Cause.OFF_CONFIRMED);
   }
 }

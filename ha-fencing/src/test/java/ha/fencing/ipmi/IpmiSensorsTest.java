@@ -1,23 +1,22 @@
 package ha.fencing.ipmi;
 
+import static ha.fencing.TestTime.await;
+import static ha.fencing.TestTime.generous;
 import static ha.fencing.sensors.SensorAssertions.assertFailed;
 import static ha.fencing.sensors.SensorAssertions.assertFollowsFaults;
 import static ha.fencing.sensors.SensorAssertions.lines;
 import static ha.fencing.sensors.SensorAssertions.read;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import ha.fencing.BmcSensors;
 import ha.fencing.Programs;
 import ha.fencing.device.Cause;
-import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceResult;
 import ha.fencing.ipmi.sim.BmcFaults;
 import ha.fencing.ipmi.sim.SimulatedSensors.Part;
 import ha.fencing.sensors.SensorState;
 import ha.model.hardware.SensorReading.Component;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -112,7 +111,7 @@ class IpmiSensorsTest {
         rig.device()
             .off(
                 Rig.TARGET,
-                Deadline.after(Duration.ofSeconds(20)),
+                generous(),
                 () -> {
                   assertFailed(read(rig.device()), Cause.CANCELLED);
                   return true;

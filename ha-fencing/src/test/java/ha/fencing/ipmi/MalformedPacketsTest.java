@@ -1,7 +1,9 @@
 package ha.fencing.ipmi;
 
+import static ha.fencing.TestTime.generous;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.fencing.TestTime;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceResult;
@@ -37,12 +39,9 @@ class MalformedPacketsTest {
     this.directory = directory;
   }
 
-  private FenceResult offThrough(Rig rig, Relay relay) {
-    IpmiSettings settings = IpmiSettings.of("127.0.0.1", relay.port(), "admin", rig.passwordFile);
-    long from = System.nanoTime();
-    FenceResult result = rig.device(settings).off(Rig.TARGET, Deadline.after(LIMIT));
-    assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(LIMIT.multipliedBy(3));
-    return result;
+  private FenceResult offThrough(Rig rig, Relay relay, Deadline deadline) {
+    return rig.device(Rig.settings(relay.port(), "admin", rig.passwordFile))
+        .off(Rig.TARGET, deadline);
   }
 
   @ParameterizedTest
@@ -51,7 +50,7 @@ class MalformedPacketsTest {
     Random random = new Random(seed);
     try (Rig rig = new Rig(directory);
         Relay relay = new Relay(rig.bmc.port(), answer -> List.of(mutated(answer, random)))) {
-      FenceResult result = offThrough(rig, relay);
+      FenceResult result = TestTime.endingAt(LIMIT, deadline -> offThrough(rig, relay, deadline));
       assertThat(!result.off() || !rig.power.isOn()).as(result.toString()).isTrue();
     }
   }
@@ -65,7 +64,7 @@ class MalformedPacketsTest {
             new Relay(
                 rig.bmc.port(),
                 answer -> List.of(noise(random), truncated(answer, random), answer))) {
-      assertThat(offThrough(rig, relay).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+      assertThat(offThrough(rig, relay, generous()).cause()).isEqualTo(Cause.OFF_CONFIRMED);
     }
   }
 
@@ -74,7 +73,7 @@ class MalformedPacketsTest {
     try (Rig rig = new Rig(directory);
         Relay relay = new Relay(rig.bmc.port(), MalformedPacketsTest::forgedOff)) {
       rig.faults(BmcFaults.lyingOne());
-      FenceResult result = offThrough(rig, relay);
+      FenceResult result = offThrough(rig, relay, rig.afterSomePolls());
       assertThat(result.cause()).isIn(Cause.STILL_ON, Cause.TIMEOUT);
     }
   }
@@ -108,7 +107,7 @@ class MalformedPacketsTest {
                   seen.add(answer);
                   return List.copyOf(seen);
                 })) {
-      assertThat(offThrough(rig, relay).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+      assertThat(offThrough(rig, relay, generous()).cause()).isEqualTo(Cause.OFF_CONFIRMED);
       assertThat(rig.power.isOn()).isFalse();
     }
   }

@@ -63,7 +63,8 @@ class RedfishAccessTest extends RedfishFixture {
         RedfishQuirk.ACTION_INFO,
         RedfishQuirk.SESSIONS_ONLY);
     assertResult(
-        device().monitor(Rig.TARGET, Deadline.after(cause == Cause.BUSY ? SHORT : LONG)),
+        device()
+            .monitor(Rig.TARGET, cause == Cause.BUSY ? afterRequests(12) : Deadline.after(LONG)),
         cause,
         detail);
   }

@@ -2,6 +2,7 @@ package ha.fencing.redfish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.fencing.TestTime;
 import ha.fencing.device.BmcDevice;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
@@ -31,10 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A simulated controller for each test, and devices that use it. */
 public abstract class RedfishFixture {
-  protected static final Duration LONG = Duration.ofSeconds(60);
-
-  /** For operations that are expected to run into their deadline. */
-  protected static final Duration SHORT = Duration.ofSeconds(4);
+  protected static final Duration LONG = TestTime.LONG;
 
   protected final MemoryPower power = new MemoryPower(true);
   protected final SimulatedRedfish bmc = start(power);
@@ -97,6 +95,12 @@ public abstract class RedfishFixture {
 
   static FenceResult off(FenceDevice device, Duration limit) {
     return device.off(Rig.TARGET, Deadline.after(limit));
+  }
+
+  /** Passes when the controller has received this many further requests. */
+  final Deadline afterRequests(int count) {
+    int last = bmc.requests() + count;
+    return TestTime.expiringWhen(() -> bmc.requests() >= last);
   }
 
   static FenceResult status(FenceDevice device) {

@@ -1,8 +1,9 @@
 package ha.fencing.redfish;
 
+import static ha.fencing.TestTime.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import ha.fencing.TestTime;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceDevice;
@@ -20,6 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only readings of Off after a power-off command confirm a fence. */
 class RedfishPowerTest extends RedfishFixture {
+  /** These take longer than the two seconds for which an unconfirmed Off must last. */
+  private static final int POLLS = 15;
+
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
@@ -43,7 +47,7 @@ class RedfishPowerTest extends RedfishFixture {
     assertResult(device.on(Rig.TARGET, Deadline.after(LONG)), Cause.ON_CONFIRMED, "confirmed");
     assertThat(power.isOn()).isTrue();
     assertThat(bmc.commands()).containsOnly("ForceOff", "On").containsOnlyOnce("ForceOff");
-    await().atMost(LONG).until(() -> bmc.openSessions() == 0);
+    await().until(() -> bmc.openSessions() == 0);
   }
 
   @ParameterizedTest
@@ -60,7 +64,15 @@ class RedfishPowerTest extends RedfishFixture {
   void offWithoutADeliveredCommandIsNoProof(RedfishQuirk quirk, Cause cause) {
     enable(quirk);
     power.powerOff();
-    assertThat(off(device(), SHORT).cause()).isEqualTo(cause);
+    AtomicInteger readings = new AtomicInteger();
+    bmc.behavior.systemFilter =
+        json -> {
+          readings.incrementAndGet();
+          return json;
+        };
+    // A deadline that passed during a command would change the cause.
+    Deadline deadline = TestTime.expiringWhen(() -> readings.get() >= POLLS);
+    assertThat(device().off(Rig.TARGET, deadline).cause()).isEqualTo(cause);
   }
 
   @ParameterizedTest
@@ -88,7 +100,16 @@ class RedfishPowerTest extends RedfishFixture {
   @Test
   void anAcceptedCommandIsNoProof() {
     enable(RedfishQuirk.IGNORES_COMMANDS);
-    assertResult(off(device(), SHORT), Cause.STILL_ON, "still On");
+    AtomicBoolean readBack = new AtomicBoolean();
+    bmc.behavior.systemFilter =
+        json -> {
+          readBack.set(!bmc.commands().isEmpty());
+          return json;
+        };
+    // A fixed number of requests could take so long that the command is due again.
+    Deadline earliest = Deadline.after(Duration.ofSeconds(3));
+    Deadline deadline = TestTime.expiringWhen(() -> readBack.get() && earliest.passed());
+    assertResult(device().off(Rig.TARGET, deadline), Cause.STILL_ON, "still On");
     assertThat(bmc.commands()).containsExactly("ForceOff");
   }
 
@@ -123,7 +144,8 @@ class RedfishPowerTest extends RedfishFixture {
   @Test
   void nothingIsSwitchedIfTheStateCannotBeRead() {
     bmc.behavior.systemFilter = _ -> "";
-    assertResult(off(device(), SHORT), Cause.UNREACHABLE, "no valid power state");
+    assertResult(
+        device().off(Rig.TARGET, afterRequests(POLLS)), Cause.UNREACHABLE, "no valid power state");
     assertThat(bmc.commands()).isEmpty();
   }
 
@@ -153,9 +175,12 @@ class RedfishPowerTest extends RedfishFixture {
   })
   void everyRepetitionNeedsPermission(RedfishQuirk quirk, int commands, Cause cause) {
     enable(quirk, RedfishQuirk.IGNORES_COMMANDS);
-    AtomicBoolean first = new AtomicBoolean(true);
-    Deadline deadline = Deadline.after(cause == Cause.TIMEOUT ? SHORT : LONG);
-    assertThat(device().off(Rig.TARGET, deadline, () -> first.getAndSet(false)).cause())
+    AtomicInteger queries = new AtomicInteger();
+    Deadline deadline =
+        cause == Cause.TIMEOUT
+            ? TestTime.expiringWhen(() -> queries.get() > 3)
+            : Deadline.after(LONG);
+    assertThat(device().off(Rig.TARGET, deadline, () -> queries.incrementAndGet() == 1).cause())
         .isEqualTo(cause);
     assertThat(bmc.commands()).hasSize(commands);
   }

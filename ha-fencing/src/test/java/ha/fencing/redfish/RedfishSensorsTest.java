@@ -1,11 +1,11 @@
 package ha.fencing.redfish;
 
+import static ha.fencing.TestTime.await;
 import static ha.fencing.sensors.SensorAssertions.assertFailed;
 import static ha.fencing.sensors.SensorAssertions.assertFollowsFaults;
 import static ha.fencing.sensors.SensorAssertions.lines;
 import static ha.fencing.sensors.SensorAssertions.read;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import ha.fencing.BmcSensors;
 import ha.fencing.device.Cause;
@@ -63,7 +63,7 @@ class RedfishSensorsTest extends RedfishFixture {
     bmc.behavior.sensorTime = LONG;
     FutureTask<BmcSensors.Result> slow = new FutureTask<>(() -> read(sensors()));
     Thread thread = Thread.startVirtualThread(slow);
-    await().atMost(LONG).until(() -> bmc.sensorRequests() == 1);
+    await().until(() -> bmc.sensorRequests() == 1);
     assertFailed(read(sensors()), Cause.BUSY);
     if (interrupt) {
       thread.interrupt();

@@ -2,6 +2,7 @@ package ha.fencing.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.fencing.TestTime;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.DeviceBuild;
@@ -45,12 +46,15 @@ final class WatchdogDeviceTest {
 
   @Test
   void attemptThatEndsEarlyProvesNothingAndTheNextGoesOnWhereItEnded() {
-    FenceResult early = device.off(INCARNATION, Deadline.after(Duration.ofMillis(50)));
+    FenceDevice slow =
+        new WatchdogDevice(device.id(), Duration.ofHours(1), _ -> Optional.of(COUNTDOWN));
+    FenceResult early = slow.off(INCARNATION, Deadline.after(Duration.ofMillis(50)));
     assertThat(early.off()).isFalse();
     assertThat(early.detail()).contains("remaining");
-    assertThat(device.status(INCARNATION, Deadline.after(COUNTDOWN)).off()).isFalse();
+    assertThat(slow.status(INCARNATION, Deadline.after(COUNTDOWN)).off()).isFalse();
 
-    assertThat(device.off(INCARNATION, Deadline.after(Duration.ofSeconds(30))).off()).isTrue();
+    // No single attempt has any time to wait.
+    TestTime.await().until(() -> device.off(INCARNATION, Deadline.after(Duration.ZERO)).off());
   }
 
   @Test
