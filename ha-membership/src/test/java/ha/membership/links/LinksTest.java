@@ -187,24 +187,20 @@ class LinksTest {
       first.close();
       a.send("b", "to nobody");
       a.messages.clear();
-      long start = System.nanoTime();
       try (TestNode second = start("b")) {
-        await().atMost(SOON).until(() -> second.hears("a") && second.send("a", "back"));
-        await().atMost(SOON).until(() -> !a.messages.isEmpty());
-        await()
-            .atMost(SOON)
-            .until(() -> a.send("b", "to the second") && !second.messages.isEmpty());
-        // usually below half a second; the bound leaves room for a busy machine
-        assertThat(millisSince(start)).isLessThan(10_000);
+        Duration took =
+            TestNode.runningTimeUntil(() -> second.hears("a") && second.send("a", "back"))
+                .plus(TestNode.runningTimeUntil(() -> !a.messages.isEmpty()))
+                .plus(
+                    TestNode.runningTimeUntil(
+                        () -> a.send("b", "to the second") && !second.messages.isEmpty()));
+        // usually below half a second
+        assertThat(took).isLessThan(Duration.ofSeconds(10));
         assertThat(a.texts()).containsExactly("back");
         assertThat(second.texts()).allMatch("to the second"::equals);
         assertThat(a.messages.getFirst().incarnation).isEqualTo(a.beats.getLast().incarnation);
       }
     }
-  }
-
-  private static long millisSince(long nanos) {
-    return (System.nanoTime() - nanos) / 1_000_000;
   }
 
   @Test

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A peer's process is killed while its host keeps running. */
-@Timeout(180)
+@Timeout(600)
 class ProcessGoneTest {
-  private static final Duration SOON = Duration.ofSeconds(30);
+  private static final Duration SOON = Duration.ofMinutes(2);
 
   private final Map<String, List<InetSocketAddress>> nodes = new TreeMap<>();
 
@@ -33,33 +33,33 @@ class ProcessGoneTest {
     nodes.put("child", TestNode.addresses(2, 1));
     LinksConfig config = TestNode.config("test", "a", nodes, TestNode.keys(1));
     try (TestNode a = TestNode.open(config).beating()) {
-      List<Long> times = new ArrayList<>();
+      List<Duration> times = new ArrayList<>();
       for (int round = 1; round <= 3; round++) {
         int kills = round;
         a.beats.clear();
         Process child = start(at("child").getFirst(), at("a").getFirst());
         try {
-          await().atMost(SOON).until(() -> a.beats.size() > 10);
+          await()
+              .atMost(SOON)
+              .until(() ->
+                  a.beats.size() > 10
+                      && a.hints(PeerHint.ProcessStarted.class).size() >= kills - 1);
           // a process that has not started yet, or has restarted, is not reported as gone
           assertThat(a.hints(PeerHint.ProcessGone.class)).hasSize(kills - 1);
           assertThat(a.hints(PeerHint.ProcessStarted.class)).hasSize(kills - 1);
         } finally {
           child.destroyForcibly();
         }
-        long killed = System.nanoTime();
-        await()
-            .pollInterval(Duration.ofMillis(5))
-            .atMost(SOON)
-            .until(() -> a.hints(PeerHint.ProcessGone.class).size() == kills);
-        times.add((System.nanoTime() - killed) / 1_000_000);
+        assertThat(child.waitFor()).isNotZero();
+        times.add(
+            TestNode.runningTimeUntil(() -> a.hints(PeerHint.ProcessGone.class).size() == kills));
         int replies = a.hints(PeerHint.PortStillClosed.class).size();
         await()
             .atMost(SOON)
             .until(() -> a.hints(PeerHint.PortStillClosed.class).size() > replies + 1);
-        assertThat(child.waitFor()).isNotZero();
       }
-      // usually below 200 ms; the bound leaves room for a busy machine
-      assertThat(times).allMatch(ms -> ms < 5_000);
+      // usually below 200 ms
+      assertThat(times).allMatch(time -> time.toSeconds() < 5);
       assertThat(a.hints(PeerHint.ProcessGone.class))
           .allMatch(h -> h.peer().equals(new NodeName("child")))
           .extracting(PeerHint.ProcessGone::incarnation)

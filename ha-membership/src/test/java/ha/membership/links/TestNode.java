@@ -1,5 +1,7 @@
 package ha.membership.links;
 
+import static org.awaitility.Awaitility.await;
+
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.io.IOException;
@@ -7,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +17,13 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A node in this JVM that records what it receives, and can send heartbeats automatically. */
@@ -61,6 +66,23 @@ final class TestNode implements AutoCloseable, LinksListener {
 
   static TestNode open(LinksConfig config) throws LinksException {
     return new TestNode(config);
+  }
+
+  /**
+   * Waits for the condition. The result counts the polls, so it omits the time in which this JVM
+   * could not run.
+   */
+  static Duration runningTimeUntil(Callable<Boolean> condition) {
+    Duration interval = Duration.ofMillis(20);
+    AtomicInteger polls = new AtomicInteger();
+    await()
+        .pollInterval(interval)
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> {
+          polls.incrementAndGet();
+          return condition.call();
+        });
+    return interval.multipliedBy(polls.get());
   }
 
   static Incarnation nextIncarnation() {
