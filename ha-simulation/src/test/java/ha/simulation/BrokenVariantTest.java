@@ -28,11 +28,11 @@ final class BrokenVariantTest {
     throw new AssertionError(name + " is not noticed by " + MAX_SEEDS + " seeds from " + first);
   }
 
-  /** To save time, the search starts shortly before the first seed that detects the defect. */
+  /** To save time, the search starts at the first seed that detects the defect. */
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "FENCE_IS_NOT_WAITED_FOR, 1",
-    "IGNORE_LAST_MAN, 1",
+    "IGNORE_LAST_MAN, 2",
   })
   void isNoticed(String name, long first) {
     long seed = caught(name, first, _ -> true).seed();
@@ -43,7 +43,7 @@ final class BrokenVariantTest {
 
   @Test
   void aScheduleIsCutDownToWhatMatters() {
-    Run run = caught("FENCE_IS_NOT_WAITED_FOR", 1, failed -> !failed.faults().isEmpty());
+    Run run = caught("FENCE_IS_NOT_WAITED_FOR", 8, failed -> !failed.faults().isEmpty());
     Variant variant = Variant.named("FENCE_IS_NOT_WAITED_FOR").orElseThrow();
     Simulation.Order order =
         new Simulation.Order(run.seed(), NODES, false, variant, false, Optional.empty());

@@ -28,11 +28,18 @@ final class ReplicaSafetyTest {
         kind, Duration.ofSeconds(atSeconds), node, node, Duration.ofSeconds(spanSeconds), 0);
   }
 
+  /** The other seeds are needed only if a change in the product has altered the runs. */
+  private static LongStream seeds(long known) {
+    return LongStream.concat(
+        LongStream.of(known), LongStream.rangeClosed(1, MAX_SEEDS).filter(seed -> seed != known));
+  }
+
   /** The seed determines the timing and the VM's node, so not every seed reveals the weakness. */
-  private static void assertFoundOnlyWith(Weakness weakness, String rule, Fault... faults) {
+  private static void assertFoundOnlyWith(
+      Weakness weakness, String rule, long knownSeed, Fault... faults) {
     Variant broken = Variant.named(weakness.name()).orElseThrow();
     Run found =
-        LongStream.rangeClosed(1, MAX_SEEDS)
+        seeds(knownSeed)
             .mapToObj(seed -> new Simulation(order(seed, broken).with(List.of(faults))).run())
             .filter(run -> run.violation().isPresent())
             .findFirst()
@@ -53,6 +60,7 @@ final class ReplicaSafetyTest {
     assertFoundOnlyWith(
         Weakness.FAILED_DISK_IS_NOT_MARKED,
         "S15",
+        1,
         fault(Kind.REPLICA_DISK_FAILS, 1, 1, 20),
         fault(Kind.REPLICA_HOST_DIES, 10, 0, 200),
         fault(Kind.POWER_LOSS, 50, 1, 1));
@@ -63,13 +71,14 @@ final class ReplicaSafetyTest {
     assertFoundOnlyWith(
         Weakness.ONE_SIDE_LIFTS_MARK,
         "S15",
+        2,
         fault(Kind.REPLICATION_CUT, 1, 0, 60),
         fault(Kind.REPLICA_HOST_DIES, 20, 0, 60));
   }
 
   @Test
   void aRollbackStopsTheVmBeforeItsVolume() {
-    assertFoundOnlyWith(Weakness.REMOVAL_FORGETS_ORDER, "S7", fault(Kind.ROLLBACK, 1, 0, 30));
+    assertFoundOnlyWith(Weakness.REMOVAL_FORGETS_ORDER, "S7", 23, fault(Kind.ROLLBACK, 1, 0, 30));
   }
 
   @Test
@@ -78,7 +87,7 @@ final class ReplicaSafetyTest {
         List.of(fault(Kind.REPLICATION_CUT, 1, 0, 15), fault(Kind.REPLICA_DISK_FAILS, 18, 0, 30));
 
     assertThat(
-            LongStream.rangeClosed(1, MAX_SEEDS)
+            seeds(5)
                 .mapToObj(seed -> new Simulation(order(seed, Variant.SOUND).with(faults)).run())
                 .filter(run ->
                     run.violation().isPresent() || run.counters().of("accepted replicas") > 0)
