@@ -164,7 +164,7 @@ class Comparison:
         after = [cpu_seconds(node, manager) for node in self.lab.each()]
         used = [(last - first) * 60 / IDLE_SECONDS for first, last in zip(before, after, strict=True)]
         for node, seconds in zip(self.lab.each(), used, strict=True):
-            self.run.say(f"{manager.name} on {node.name}, with {running_vms(node)} VMs: {seconds:.2f} CPU seconds per minute")
+            self.run.say(f"{manager.name} on {node.name} ({running_vms(node)} VMs): {seconds:.2f} CPU s per minute")
         return sum(used)
 
     def switch_to_pacemaker(self) -> None:
