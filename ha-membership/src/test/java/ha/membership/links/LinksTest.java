@@ -198,7 +198,12 @@ class LinksTest {
         assertThat(took).isLessThan(Duration.ofSeconds(10));
         assertThat(a.texts()).containsExactly("back");
         assertThat(second.texts()).allMatch("to the second"::equals);
-        assertThat(a.messages.getFirst().incarnation).isEqualTo(a.beats.getLast().incarnation);
+        // The message can arrive before the new process's first heartbeat.
+        await()
+            .atMost(SOON)
+            .untilAsserted(() ->
+                assertThat(a.messages.getFirst().incarnation)
+                    .isEqualTo(a.beats.getLast().incarnation));
       }
     }
   }
