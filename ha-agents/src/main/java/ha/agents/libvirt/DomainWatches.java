@@ -22,12 +22,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The libvirt agent's use of the host view. Events are lost while libvirtd is down and until virsh
  * has reconnected, so the QEMU processes are watched too. Thread-safe.
  */
 final class DomainWatches {
+  private static final Logger LOG = LoggerFactory.getLogger(DomainWatches.class);
   private static final Duration FILE_CHECK = Duration.ofSeconds(1);
 
   /**
@@ -81,6 +84,9 @@ final class DomainWatches {
           .filter(DomainStats::running)
           .isPresent();
     } catch (TimeoutException e) {
+      if (withCounters) {
+        LOG.warn("libvirt did not report the load of the VMs in time; a QEMU process may hang");
+      }
       noCountersUntil = Optional.of(call.clock().now().plus(COUNTER_PAUSE));
       return false;
     }

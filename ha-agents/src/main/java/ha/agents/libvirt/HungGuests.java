@@ -26,6 +26,9 @@ final class HungGuests {
   private static final Duration MIN_TIMEOUT = Duration.ofSeconds(30);
   private static final int MAX_RESTARTS_PER_HOUR = 3;
 
+  /** Otherwise a timeout that is a multiple of the monitor interval could take one more round. */
+  private static final Duration JITTER = Duration.ofMillis(500);
+
   /** Since when a guest has been unresponsive, with this number of disk requests. */
   private record Unresponsive(MonoTime since, long requests) {}
 
@@ -84,7 +87,10 @@ final class HungGuests {
                 earlier
                     .filter(silence -> silence.requests() == requests)
                     .orElseGet(() -> new Unresponsive(now, requests)));
-    return guest.silence.filter(s -> !now.before(s.since().plus(timeout.get()))).isPresent()
+    return guest
+            .silence
+            .filter(s -> !now.plus(JITTER).before(s.since().plus(timeout.get())))
+            .isPresent()
         ? fail(call, symptom + ", and the guest has stopped using its disks")
         : new Ok(true, symptom);
   }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Finds a domain's QEMU processes without libvirt, by their command lines. */
 final class QemuProcesses {
-  private static final Duration MAX_SCAN_AGE = Duration.ofSeconds(10);
+  private static final Duration MAX_SCAN_AGE = Duration.ofSeconds(5);
 
   private record SharedScan(MonoTime time, Map<String, List<ProcessView>> byUuid) {}
 

@@ -17,10 +17,11 @@ final class CreationSlots {
   }
 
   /**
-   * Waits for at most half of the remaining time, so that one hung creation cannot fail the others.
+   * Waits for at most a third of the remaining time, so that one hung creation cannot fail the
+   * others.
    */
   AgentResult run(AgentCall call, AgentResult.Part creation) throws InterruptedException {
-    boolean acquired = slots.tryAcquire(call.remaining().toMillis() / 2, TimeUnit.MILLISECONDS);
+    boolean acquired = slots.tryAcquire(call.remaining().toMillis() / 3, TimeUnit.MILLISECONDS);
     try {
       return AgentResult.inOrder(creation);
     } finally {

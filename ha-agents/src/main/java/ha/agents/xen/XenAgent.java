@@ -98,7 +98,7 @@ public final class XenAgent implements ResourceAgent {
 
   @Override
   public Watch watch(AgentCall call, Observer observer) {
-    return view.watch(call, observer);
+    return view.watch(call);
   }
 
   // ---- monitor -------------------------------------------------------------------------------

@@ -3,7 +3,6 @@ package ha.agents.xen;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.MonitorRounds;
-import ha.agents.Observer;
 import ha.agents.Seen;
 import ha.agents.Watch;
 import ha.host.view.ToolView;
@@ -16,9 +15,12 @@ import java.util.concurrent.TimeoutException;
 
 /** The Xen agent's use of the host view. */
 record XenView(ToolView<List<Domain>> tool, Path system) {
-  /** Xen's event does not name the domain. The monitors that it triggers share one query. */
-  Watch watch(AgentCall call, Observer observer) {
-    return tool.watch(call.resource(), call.commands(), _ -> true, observer::changed)::close;
+  /**
+   * An event only outdates the view. An early monitor would meet each guest reboot at its start,
+   * and wait for it.
+   */
+  Watch watch(AgentCall call) {
+    return tool.watch(call.resource(), call.commands(), _ -> true, () -> {})::close;
   }
 
   /**

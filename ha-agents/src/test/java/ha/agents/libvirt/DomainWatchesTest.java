@@ -84,7 +84,7 @@ final class DomainWatchesTest {
         new Calls("libvirt", "web")
             .every(Duration.ofSeconds(10))
             .running((command, _) ->
-                command.arguments().contains("--block")
+                command.arguments().contains("--balloon")
                     ? new CommandOutcome.Expired("", List.of(), List.of())
                     : new CommandOutcome.Exited(
                         0, "Domain: 'web'\n  state.state=1\n", Duration.ZERO));

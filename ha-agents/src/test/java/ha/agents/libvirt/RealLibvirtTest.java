@@ -19,7 +19,6 @@ import ha.model.ResourceId;
 import ha.model.definition.MigrationSettings;
 import ha.model.ledger.DiskOverlay;
 import ha.model.vm.MigrationProgress;
-import ha.policy.facts.Node;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,6 +2,8 @@ package ha.host.libvirt;
 
 import ha.host.ToolText;
 import ha.host.VmCounters;
+import ha.model.system.OptionalFiles;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,26 @@ public record DomainStats(
     Map<String, DomainStats> domains = new TreeMap<>();
     sections.forEach((name, values) -> domains.put(name, of(values)));
     return domains;
+  }
+
+  /** Takes the disk counters from the kernel's accounting for the domain's QEMU, if it has any. */
+  DomainStats withProcessIo(String name, Path root) {
+    String io =
+        OptionalFiles.text(root.resolve("run/libvirt/qemu/" + name + ".pid"))
+            .flatMap(pid -> OptionalFiles.text(root.resolve("proc/" + pid + "/io")))
+            .orElse("");
+    return new DomainStats(
+        running,
+        maxMemoryBytes,
+        diskRequests,
+        new VmCounters(
+            counters.cpus(),
+            counters.cpuMillis(),
+            counters.memoryBytes(),
+            ToolText.number(io, "read_bytes").or(counters::readBytes),
+            ToolText.number(io, "write_bytes").or(counters::writtenBytes),
+            counters.receivedBytes(),
+            counters.sentBytes()));
   }
 
   /** Adds {@code block.1.rd.bytes=5} to the total {@code block.rd.bytes}. */

@@ -30,17 +30,14 @@ public record LibvirtDriver(String uri) implements HypervisorDriver {
   private static final String SEPARATOR = "=end-of-query=";
   private static final Pattern THAWED = Pattern.compile("Thawed [1-9]");
 
-  /** With {@code --nowait}, a busy domain has fewer counters, and does not delay the others. */
+  /**
+   * With {@code --nowait}, a busy domain has fewer counters, and does not delay the others. {@code
+   * --block} is left out, because it makes QEMU stat each image, which freezes the guest if that
+   * file system hangs.
+   */
   private static final List<String> ALL_STATS =
       List.of(
-          "domstats",
-          "--nowait",
-          "--state",
-          "--cpu-total",
-          "--vcpu",
-          "--balloon",
-          "--interface",
-          "--block");
+          "domstats", "--nowait", "--state", "--cpu-total", "--vcpu", "--balloon", "--interface");
 
   // ---- the host
 
@@ -123,7 +120,8 @@ public record LibvirtDriver(String uri) implements HypervisorDriver {
   /** The active domains by name. The counters need an answer from each QEMU; the states do not. */
   public ToolQuery<Map<String, DomainStats>> allStats(boolean withCounters) {
     return domstats(
-        concat(withCounters ? ALL_STATS : List.of("domstats", "--state"), "--list-active"));
+            concat(withCounters ? ALL_STATS : List.of("domstats", "--state"), "--list-active"))
+        .map(this::withProcessIo);
   }
 
   /** The memory that the active domains may use together. */
@@ -150,7 +148,9 @@ public record LibvirtDriver(String uri) implements HypervisorDriver {
   }
 
   public ToolQuery<DomainStats> stats(String domain) {
-    return domstats(concat(ALL_STATS, "--", domain)).map(LibvirtDriver::only);
+    return domstats(concat(ALL_STATS, "--block", "--", domain))
+        .map(this::withProcessIo)
+        .map(LibvirtDriver::only);
   }
 
   public ToolQuery<Long> diskRequests(String domain) {
@@ -353,6 +353,13 @@ public record LibvirtDriver(String uri) implements HypervisorDriver {
 
   private ToolQuery<Map<String, DomainStats>> domstats(List<String> arguments) {
     return new ToolQuery<>(concat(verbose(), arguments), DomainStats::parse);
+  }
+
+  private Map<String, DomainStats> withProcessIo(Map<String, DomainStats> all) {
+    if (equals(SYSTEM)) {
+      all.replaceAll((name, stats) -> stats.withProcessIo(name, Path.of("/")));
+    }
+    return all;
   }
 
   private static DomainStats only(Map<String, DomainStats> all) {

@@ -71,7 +71,8 @@ public final class HostView {
         all ->
             Optional.ofNullable(all.get(name))
                 .map(DomainStats::counters)
-                .filter(counters -> counters.cpuMillis().isPresent()));
+                .filter(counters ->
+                    counters.cpuMillis().isPresent() && counters.writtenBytes().isPresent()));
   }
 
   /** Callers compute rates, so each sample must be newer than the previous one. */

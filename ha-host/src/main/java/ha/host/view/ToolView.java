@@ -39,8 +39,14 @@ public final class ToolView<T> {
   public record MonitorRun(
       ResourceId resource, Duration interval, Commands commands, MonoTime deadline) {}
 
-  /** The value is empty if the query has failed. */
-  record Reading<T>(long number, MonoTime began, Instant at, Optional<T> value, boolean timedOut) {}
+  /** The value is empty if the query has failed. {@code limit} is the time that the tool had. */
+  record Reading<T>(
+      long number,
+      MonoTime began,
+      Instant at,
+      Optional<T> value,
+      boolean timedOut,
+      Duration limit) {}
 
   private static final class Subscriber {
     final Predicate<String> concerns;
@@ -152,7 +158,9 @@ public final class ToolView<T> {
     if (querying.tryLock(run.deadline().since(now).toNanos(), TimeUnit.NANOSECONDS)) {
       try {
         Reading<T> reading = usable(run.resource(), round);
-        if (reading == null) {
+        // A monitor that had little time left must not make the tool look hung to the others.
+        Duration halfOfOwn = run.deadline().since(clock.now()).dividedBy(2);
+        if (reading == null || (reading.timedOut() && reading.limit().compareTo(halfOfOwn) < 0)) {
           reading = ask(run, query);
         }
         if (!reading.timedOut()) {
@@ -186,7 +194,12 @@ public final class ToolView<T> {
             : Optional.empty();
     Reading<T> reading =
         new Reading<>(
-            number, began, Instant.now(), value, outcome instanceof CommandOutcome.Expired);
+            number,
+            began,
+            Instant.now(),
+            value,
+            outcome instanceof CommandOutcome.Expired,
+            run.deadline().since(began));
     synchronized (this) {
       last = reading;
     }

@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.vm.HypervisorType;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class LibvirtDriverTest {
   @Test
   void separatesTheStatisticsOfDomains() throws IOException {
     Map<String, DomainStats> all =
-        LibvirtDriver.SYSTEM
+        new LibvirtDriver("test:///default")
             .allStats(true)
             .read(
 """
@@ -54,5 +57,21 @@ Domain: 'mail'
 </mode></cpu></domainCapabilities>
 """);
     assertThat(host.extraCpuFeatures()).containsExactly("md-clear");
+  }
+
+  @Test
+  void thePeriodicQueryGetsTheDiskCountersFromTheKernel(@TempDir Path root) throws IOException {
+    Files.writeString(
+        Files.createDirectories(root.resolve("run/libvirt/qemu")).resolve("web.pid"), "70");
+    Files.writeString(
+        Files.createDirectories(root.resolve("proc/70")).resolve("io"),
+        "read_bytes: 512\nwrite_bytes: 4096\ncancelled_write_bytes: 0\n");
+    assertThat(LibvirtDriver.SYSTEM.allStats(true).words()).doesNotContain("--block");
+    assertThat(DomainStats.parse("Domain: 'web'\n"))
+        .hasEntrySatisfying(
+            "web",
+            web ->
+                assertThat(web.withProcessIo("web", root).counters().writtenBytes())
+                    .contains(4096L));
   }
 }

@@ -117,6 +117,16 @@ final class ToolViewTest implements Commands {
   }
 
   @Test
+  void aShortDeadlineDoesNotTimeOutTheOthers() throws Exception {
+    failure = Optional.of(new CommandOutcome.Expired("", List.of(), List.of()));
+    var hurried = new ToolView.MonitorRun(WEB, INTERVAL, this, now.plus(Duration.ofSeconds(1)));
+    assertThatThrownBy(() -> view.read(hurried, ToolQuery.text(List.of("tool"))))
+        .isInstanceOf(TimeoutException.class);
+    failure = Optional.empty();
+    assertThat(monitor(MAIL)).contains("2");
+  }
+
+  @Test
   void aRoundWaitsForAHungToolOnlyOnce() {
     failure = Optional.of(new CommandOutcome.Expired("", List.of(), List.of()));
     assertThatThrownBy(() -> monitor(WEB)).isInstanceOf(TimeoutException.class);
