@@ -269,7 +269,7 @@ class VmCommandsTest extends CommandTest {
     assertThat(commits().getLast().substring(YAML.length()))
         .contains(
             "depends-on: [vm1-disk]", "live-migration: true", "bob=192.168.9.2", "definition: |\n");
-    assertThat(calls()).endsWith("undefine --keep-nvram db\n");
+    assertThat(calls()).endsWith("undefine --keep-nvram --domain=db\n");
 
     libvirtRuns("<disk><source file='/srv/images/db.raw'/></disk>");
     vm("adopt db --yes");
@@ -425,7 +425,7 @@ class VmCommandsTest extends CommandTest {
     tool(
         "virsh",
         """
-        case $2 in
+        case $3 in
           list) printf 'db\\n\\n' ;;
           dumpxml) echo "<domain><name>db</name><uuid>5d1c7a40-0000-4000-8000-0000000000aa</uuid>
           <devices>%s</devices></domain>" ;;

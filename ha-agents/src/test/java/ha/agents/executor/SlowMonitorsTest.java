@@ -70,7 +70,7 @@ final class SlowMonitorsTest {
   @Test
   void theRoleFollowsAPromotionAndADemotion() {
     startAndMonitor("drbd");
-    executor.pass(INTERVAL);
+    executor.pass(INTERVAL.dividedBy(2)); // The requests arrive between two rounds.
     executor.order("promote a");
     assertThat(reported(SLOW)).containsExactly(OK, DEGRADED_PROMOTED);
     executor.order("demote a");
