@@ -7,7 +7,7 @@ public interface PeriodicTask extends AutoCloseable {
   /** Requests an early run. Requests are merged, and one during a run causes another run. */
   void runSoon();
 
-  /** Requests one additional run after {@code delay}. Of several requests, the earliest counts. */
+  /** Requests one additional run after {@code delay}. The earliest request applies. */
   void runAfter(Duration delay);
 
   /** Sets the interval. Costs nothing if the interval is unchanged. */
