@@ -16,10 +16,11 @@ from stack import layout
 EMULATED = (
     "max,la57=off,smap=off,smep=off,pku=off,umip=off,xsave=off,avx=off,avx2=off,f16c=off,fma=off,rdtscp=off"
 )
+# With random addresses, QEMU translates a program again at each start, which doubles its run time.
 KERNEL = (
     "console=hvc0 earlyprintk=xen root=/dev/vda lab.node={node} mitigations=off quiet random.trust_cpu=on "
     "nowatchdog no_timer_check audit=0 selinux=0 apparmor=0 raid=noautodetect tsc=reliable net.ifnames=0 "
-    "systemd.show_status=0"
+    "systemd.show_status=0 norandmaps cryptomgr.notests"
 )
 HYPERVISOR = (
     "console=com1 com1=115200,8n1 dom0_mem={dom0}M,max:{dom0}M dom0_max_vcpus=1 dom0=pv spec-ctrl=no xpti=no "
@@ -108,7 +109,7 @@ class Machine:
                 "-kernel", str(layout.IMAGE / "xen"), "-append", HYPERVISOR.format(dom0=DOM0_MIB),
                 "-initrd", f"{layout.IMAGE}/vmlinux {linux},{layout.IMAGE}/node-initrd",
             ]
-        linux = linux.replace("console=hvc0 earlyprintk=xen", "console=ttyS0 norandmaps cryptomgr.notests lab.kvm")
+        linux = linux.replace("console=hvc0 earlyprintk=xen", "console=ttyS0 lab.kvm")
         return ["-kernel", str(layout.IMAGE / "vmlinux"), "-append", linux, "-initrd", str(layout.IMAGE / "node-initrd")]
 
     def pid(self):
