@@ -8,7 +8,7 @@ import shutil
 import time
 
 from stack import layout
-from stack.machine import LabError
+from stack.machine import LabError, Machine
 
 RECORDS = "records"
 AT = "at"  # when it was, by the clock that the records are told with
@@ -57,13 +57,28 @@ def rest(lab):
     """Stops both at a moment at which neither is inside a machine: QEMU 7.2 does not write down all of that state."""
     deadline = time.monotonic() + 300
     while time.monotonic() < deadline:
-        for node in lab.each():
-            node.qmp("stop")
-        if all("HLT=1" in node.qmp("human-monitor-command", **{"command-line": "info registers"}) for node in lab.each()):
+        if all(stop_when_idle(node) for node in lab.each()):
             return
         go_on(lab)
-        time.sleep(0.05)
+        time.sleep(1)
     raise LabError("the hosts were never idle at the same time, so they cannot be saved; on a slow machine, set LAB_SLOWDOWN")
+
+
+def stop_when_idle(node: Machine) -> bool:
+    """Tries for one second, so that a peer that is already stopped is not declared lost."""
+    deadline = time.monotonic() + 1
+    while time.monotonic() < deadline:
+        if is_idle(node):  # Guests have hung after many stops, so this one must be likely to succeed.
+            node.qmp("stop")
+            if is_idle(node):
+                return True
+            node.qmp("cont")
+        time.sleep(0.01)
+    return False
+
+
+def is_idle(node: Machine) -> bool:
+    return "HLT=1" in node.qmp("human-monitor-command", **{"command-line": "info registers"})
 
 
 def go_on(lab):
