@@ -317,6 +317,6 @@ public final class ProcessAgent implements ResourceAgent {
       return Watch.NONE;
     }
     Optional<Process> child = Optional.ofNullable(children.get(call.resource()));
-    return ExitWatch.begin(record, processes, child, () -> observer.ended(monitor(call)));
+    return ExitWatch.begin(record, child, () -> observer.ended(monitor(call)));
   }
 }

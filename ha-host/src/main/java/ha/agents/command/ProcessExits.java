@@ -3,75 +3,100 @@ package ha.agents.command;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
-import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import ha.posix.SystemCall;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Objects;
 
-/** Reports the exit of a process that is not our child, without polling. Thread-safe. */
+/**
+ * Reports the exits of processes that are not our children. One thread waits for all of them.
+ * Thread-safe.
+ */
 public final class ProcessExits {
   /** glibc has a function for pidfd_open(2) only since 2.36. */
   private static final SystemCall SYSCALL =
       SystemCall.variadic("syscall", JAVA_LONG, JAVA_LONG, JAVA_LONG);
 
-  private static final SystemCall POLL = SystemCall.of("poll", ADDRESS, JAVA_LONG, JAVA_INT);
+  private static final SystemCall CONTROL =
+      SystemCall.of("epoll_ctl", JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS);
+  private static final SystemCall WAIT =
+      SystemCall.of("epoll_wait", JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT);
   private static final SystemCall CLOSE = SystemCall.of("close", JAVA_INT);
 
-  /** The same on x86-64 and arm64. */
+  // These numbers are the same on x86-64 and arm64.
   private static final long PIDFD_OPEN = 434;
+  private static final int EPOLL_CLOEXEC = 0x80000;
+  private static final int EPOLL_CTL_ADD = 1;
+  private static final int READABLE_ONCE = 1 | (1 << 30);
 
-  private static final short POLLIN = 1;
+  /** Within {@code epoll_event.data}, which begins at 4 on x86-64 and at 8 on arm64. */
+  private static final int PID_OFFSET = 8;
 
   /** For Linux before 5.3. */
   private static final Duration FALLBACK_INTERVAL = Duration.ofMillis(100);
 
-  private static final Map<Long, CompletableFuture<Boolean>> EXITS = new ConcurrentHashMap<>();
+  private static final int EPOLL =
+      (int) SystemCall.of("epoll_create1", JAVA_INT).call(EPOLL_CLOEXEC).value();
+
+  private static final Map<Long, Awaited> AWAITED = new HashMap<>();
+
+  static {
+    if (EPOLL >= 0) {
+      Thread.ofPlatform().daemon().name("exits").start(ProcessExits::awaitAll);
+    }
+  }
+
+  private record Awaited(int descriptor, List<Runnable> actions) {}
 
   private ProcessExits() {}
 
-  /** Runs {@code action} after the exit. One thread waits for each process. */
-  public static void afterExit(long pid, Runnable action) {
-    var _ =
-        EXITS
-            .computeIfAbsent(
-                pid,
-                _ ->
-                    CompletableFuture.supplyAsync(
-                        () -> await(pid), Thread.ofPlatform().daemon().name("exit " + pid)::start))
-            .thenRun(action);
+  /** Runs {@code action} on a new thread after the exit. */
+  public static synchronized void afterExit(long pid, Runnable action) {
+    AWAITED.computeIfAbsent(pid, ProcessExits::register).actions().add(action);
   }
 
-  private static boolean await(long pid) {
+  private static Awaited register(long pid) {
+    int descriptor = (int) SYSCALL.call(PIDFD_OPEN, pid, 0L).value();
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment event = arena.allocate(JAVA_LONG, 2);
+      event.set(JAVA_INT, 0, READABLE_ONCE);
+      event.set(JAVA_INT, PID_OFFSET, (int) pid);
+      if (CONTROL.call(EPOLL, EPOLL_CTL_ADD, descriptor, event).value() < 0) {
+        Thread.startVirtualThread(() -> poll(pid));
+      }
+    }
+    return new Awaited(descriptor, new ArrayList<>());
+  }
+
+  private static void awaitAll() {
+    MemorySegment event = Arena.global().allocate(JAVA_LONG, 2);
+    while (true) {
+      if (WAIT.call(EPOLL, event, 1, -1).value() == 1) {
+        exited(event.get(JAVA_INT, PID_OFFSET));
+      }
+    }
+  }
+
+  private static void poll(long pid) {
     try {
-      while (Signals.exists(pid) && !awaitDescriptor(pid)) {
+      while (Signals.exists(pid)) {
         Pause.of(FALLBACK_INTERVAL);
       }
-      return true;
+      exited(pid);
     } catch (InterruptedException e) {
-      return false;
-    } finally {
-      EXITS.remove(pid);
+      Thread.currentThread().interrupt();
     }
   }
 
-  /** False after an error. */
-  private static boolean awaitDescriptor(long pid) {
-    int descriptor = (int) SYSCALL.call(PIDFD_OPEN, pid, 0L).value();
-    if (descriptor < 0) {
-      return false;
-    }
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment request = arena.allocate(JAVA_INT, 2); // struct pollfd
-      request.set(JAVA_INT, 0, descriptor);
-      request.set(JAVA_SHORT, 4, POLLIN);
-      return POLL.call(request, 1L, -1).value() == 1;
-    } finally {
-      CLOSE.call(descriptor);
-    }
+  private static synchronized void exited(long pid) {
+    Awaited process = Objects.requireNonNull(AWAITED.remove(pid));
+    CLOSE.call(process.descriptor());
+    process.actions().forEach(Thread::startVirtualThread);
   }
 }
