@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import ha.api.Alert;
 import ha.api.AlertMessage;
 import ha.cli.ExitCode;
+import ha.e2e.Requires.HostFeature;
 import ha.model.json.Json;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,8 +30,8 @@ class BackupVisibilityTest {
   private final List<Alert> alerts = new CopyOnWriteArrayList<>();
 
   @Test
+  @Requires({HostFeature.BROWSER, HostFeature.RESTIC})
   void aFailedBackupIsReportedUntilOneIsComplete(TestCluster cluster) throws IOException {
-    Needs.program(Path.of("/usr/bin/restic"), "restic");
     Path repository = cluster.site().root().resolve("repository");
     HttpServer webhook = webhook();
     try (Browser browser = new Browser()) {

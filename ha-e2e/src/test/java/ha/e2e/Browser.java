@@ -62,6 +62,11 @@ final class Browser implements AutoCloseable {
     size(1280, 800);
   }
 
+  static void need() {
+    onPath("chromium", "chromium");
+    onPath("chromedriver", "chromium-driver");
+  }
+
   private static File onPath(String name, String debianPackage) {
     Path found =
         Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))

@@ -8,6 +8,7 @@ import ha.api.ConsoleRequest;
 import ha.api.Endpoints;
 import ha.api.Reply;
 import ha.cli.Hactl;
+import ha.e2e.Requires.HostFeature;
 import ha.model.json.Json;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -459,8 +460,8 @@ class ConsolePagesTest {
   }
 
   @Test
+  @Requires(HostFeature.ROOT)
   void viewerSeesAllAndIsOfferedNothing(TestCluster cluster) {
-    Needs.root();
     Browser browser = loggedIn(cluster, "alice");
     browser.go("node/bob");
     assertThat(browser.texts("main [aria-haspopup]")).isNotEmpty();

@@ -15,6 +15,7 @@ import ha.api.OrderRequest;
 import ha.api.Queries;
 import ha.api.TokenSecret;
 import ha.api.WhatIfRequest;
+import ha.e2e.Requires.HostFeature;
 import ha.model.NodeName;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
@@ -186,6 +187,7 @@ class ConsoleTokenTest {
   }
 
   @Test
+  @Requires(HostFeature.BROWSER)
   void browserLogsInAndContinuesOnTheOtherServer(TestCluster cluster) {
     try (Browser browser = new Browser()) {
       TokenSecret token = create(cluster, "phone", AccessRole.OPERATOR);

@@ -3,6 +3,7 @@ package ha.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ClusterStatus;
+import ha.e2e.Requires.HostFeature;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -27,6 +28,7 @@ class DiskFencingTest {
 
   /** Without a network, the nodes share only the disk. One of them must continue unharmed. */
   @Test
+  @Requires(HostFeature.LINK_CUTS)
   void inAPartitionOneNodeIsFencedThroughTheDisk(TestCluster cluster) {
     String before = cluster.webNode();
     long boots = cluster.resets();

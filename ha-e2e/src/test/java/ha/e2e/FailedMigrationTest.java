@@ -2,6 +2,7 @@ package ha.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.e2e.Requires.HostFeature;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
@@ -22,6 +23,7 @@ class FailedMigrationTest {
   }
 
   @Test
+  @Requires(HostFeature.BROWSER)
   void theConsoleReportsTheRestart(TestCluster cluster) {
     try (Browser browser = new Browser()) {
       addGuest(cluster, "mail");

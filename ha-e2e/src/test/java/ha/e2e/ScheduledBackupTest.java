@@ -6,6 +6,7 @@ import ha.api.Endpoints;
 import ha.api.Queries;
 import ha.api.job.BackupMessages.BackupList;
 import ha.cli.ExitCode;
+import ha.e2e.Requires.HostFeature;
 import ha.model.backup.StoredBackup;
 import ha.model.job.BackupDetail;
 import ha.model.job.Job;
@@ -31,8 +32,8 @@ class ScheduledBackupTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 
   @Test
+  @Requires(HostFeature.RESTIC)
   void oneCommandSetsUpBackupsOfBothNodes(TestCluster cluster) throws IOException {
-    Needs.program(Path.of("/usr/bin/restic"), "restic");
     Path repository = cluster.site().root().resolve("repository");
     String setup = "setup " + repository + " --local-disk --password-file - --schedule never";
     assertThat(hactl(cluster, "alice", ExitCode.REFUSED, setup)).contains("--password-saved");

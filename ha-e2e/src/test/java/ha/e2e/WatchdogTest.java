@@ -1,5 +1,6 @@
 package ha.e2e;
 
+import ha.e2e.Requires.HostFeature;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -24,6 +25,7 @@ class WatchdogTest {
   }
 
   @Test
+  @Requires(HostFeature.LINK_CUTS)
   void nodeThatIsCutOffIsResetAndItsServiceRunsElsewhere(TestCluster cluster) {
     String victim = cluster.webNode();
     try (Cuts cuts = Cuts.none(cluster.site())) {

@@ -3,6 +3,7 @@ package ha.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ClusterStatus;
+import ha.e2e.Requires.HostFeature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,6 +83,7 @@ class WitnessTest {
   }
 
   @Test
+  @Requires(HostFeature.LINK_CUTS)
   void oneContinuesWithTheWitnessAfterAPartition(TestCluster cluster) {
     String witness = witness(cluster);
     String one = cluster.nodes().getFirst().name();
@@ -103,6 +105,7 @@ class WitnessTest {
   }
 
   @Test
+  @Requires(HostFeature.LINK_CUTS)
   void losingLinkAndWitnessLosesQuorumWithoutFencing(TestCluster cluster) {
     String witness = witness(cluster);
     String one = cluster.nodes().getFirst().name();
