@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from nslab.system import ENVIRONMENT, run
 from stack import layout, pacemaker, stock
-from stack.failure_setups import DEFAULT_TOKEN_MS, PACEMAKER_PACKAGES
+from stack.failure_setups import DEFAULT_TOKEN_MS
 from stack.lab import DETECTION, EMULATION
 from stack.stock import StockLab, StockMachine
 from stack.volume_faults import PATIENCE
@@ -110,7 +110,6 @@ echo {layout.BMC_PASSWORD} >/etc/had/secrets/bmc
 
 def create(lab: StockLab, vms: Sequence[str], default_timeouts: bool) -> None:
     """Returns when had is starting. It then starts all VMs on alice."""
-    stock.download_packages("pacemaker", *PACEMAKER_PACKAGES.split())
     script = _setup_script(vms, default_timeouts)
 
     def install(node: StockMachine) -> None:

@@ -40,7 +40,6 @@ def add_witness(lab: StockLab) -> None:
 
 def switch_to_pacemaker(lab: StockLab, default_timeouts: bool) -> None:
     """Pacemaker takes over the same VM definition and DRBD volume."""
-    stock.download_packages("pacemaker", *PACEMAKER_PACKAGES.split())
     definition = lab.api(lab.alice, "/v1/jobs")["jobs"][-1]["plan"]["vm"]["definition"]
     lab.hactl(lab.alice, f"stop {VM} --yes --timeout 10min", PATIENCE)
     for node in lab.each():
