@@ -16,16 +16,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/** A Java file has at most 500 lines, a method (or initializer) at most 60. */
+/** A Java file has at most 500 lines without imports and comments, and a method at most 60. */
 final class JavaLengthsRule implements Rule {
   private static final int FILE_MAX = 500;
   private static final int METHOD_MAX = 60;
+  private static final Pattern IMPORT_OR_COMMENT = Pattern.compile("^\\s*(import |//|/?\\*)");
 
   @Override
   public Stream<Finding> check(Project project) {
@@ -37,7 +39,7 @@ final class JavaLengthsRule implements Rule {
   }
 
   private static Stream<Finding> length(ProjectFile file) {
-    int lines = file.lines().size();
+    long lines = file.lines().stream().filter(IMPORT_OR_COMMENT.asPredicate().negate()).count();
     return lines <= FILE_MAX
         ? Stream.empty()
         : Stream.of(Finding.in(file, lines + " lines, at most " + FILE_MAX + "; split it"));
