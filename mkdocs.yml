@@ -144,3 +144,4 @@ nav:
           - docs/development/adr/0010-typed-vms-and-recorded-operations.md
           - docs/development/adr/0011-takeover-window.md
           - docs/development/adr/0012-snapshots-below-drbd.md
+          - docs/development/adr/0013-the-last-server.md

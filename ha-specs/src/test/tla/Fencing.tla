@@ -72,13 +72,17 @@ Init ==
 -----------------------------------------------------------------------------
 (* The daemon *)
 
+(* With a takeover window, the next round would be too late. Rank 0 takes the turn of rank 2 instead. *)
+Hurries(n) == "window" \in Faults /\ daemon[n].extraRound /\ "SkipWholeRound" \notin Broken
+Turn(n) == IF Hurries(n) /\ rank[n] = 0 /\ "HurryIntoTurnZero" \notin Broken THEN 2 ELSE rank[n]
+
 (* Turns count from the end of the timeout, even if the daemon is paused at that time. *)
 Counts(n, states) ==
   daemon[n].state \in states /\ ~(daemon[n].paused /\ "PauseShiftsTurns" \in Broken)
 Detect(n) ==
   /\ Counts(n, {"paired"}) /\ ~Hears(n)
   /\ daemon[n].clock >= Detection \/ "ClosedPortEndsDetection" \in Broken
-  /\ daemon' = Enter(n, "fencing", IF daemon[n].extraRound THEN -Round ELSE 0)
+  /\ daemon' = Enter(n, "fencing", IF daemon[n].extraRound /\ ~Hurries(n) THEN -Round ELSE 0)
   /\ UNCHANGED <<link, power, order, holds, rank, owes, keepOff, faults, waited>>
 
 (* Hearing the peer cancels the fence. An order that was sent stays with the BMC. *)
@@ -106,8 +110,8 @@ ReadsOff(n, rule) ==
   IF rule \in Broken THEN daemon[n].reading # "on" ELSE daemon[n].reading = "sustained"
 
 InTurn(n) ==
-  /\ daemon[n].clock >= rank[n] * Slot
-  /\ daemon[n].clock <= rank[n] * Slot + Window \/ "NoTurns" \in Broken
+  /\ daemon[n].clock >= Turn(n) * Slot
+  /\ daemon[n].clock <= Turn(n) * Slot + Window \/ "NoTurns" \in Broken
 
 CanSendOff(n) ==
   \/ Is(n, {"fencing"}) /\ InTurn(n)
@@ -194,7 +198,7 @@ Overdue(n) ==
   \/ HasNews(n)
   \/ Counts(n, {"paired"}) /\ daemon[n].clock = Detection + Skew
 OverdueAtBmc(n) ==
-  \/ CanSendOff(n) /\ daemon[n].clock = rank[n] * Slot + Window
+  \/ CanSendOff(n) /\ daemon[n].clock = Turn(n) * Slot + Window
   \/ Goals # {} /\ (CanPowerOn(n) \/ CanSendOff(n) \/ CanConfirm(n))
   \/ Goals # {} /\ power[Peer(n)] # "on" /\ CanRead(n)
 NextClock(n) ==
@@ -286,6 +290,7 @@ DeadNodeIsTakenOver ==
   LET rounds == IF \E n \in Nodes : daemon[n].extraRound THEN 2 ELSE 1
   IN (\E n \in Nodes : WaitsFor(n, "takeover"))
        => waited["takeover"] <= Detection + Skew + rounds * Round + Latency
+TakeoverFitsWindow == waited["takeover"] <= Detection + Skew + 2 * Slot + Latency
 OffNodeIsTakenOverQuickly == waited["quickTakeover"] <= Detection + Skew
 FencedNodeIsPoweredOn == waited["powerOn"] <= Detection + Skew + 2 * Latency
 

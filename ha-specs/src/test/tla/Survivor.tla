@@ -9,7 +9,7 @@
 (***************************************************************************)
 EXTENDS Naturals
 
-CONSTANTS Faults,      \* a subset of {"restore", "memoryRestore", "force", "forceAlone"}
+CONSTANTS Faults,      \* a subset of {"restore", "memoryRestore", "force", "forceAlone", "shutdown"}
           MaxTerms,    \* the number of elections
           MaxRestarts, \* the number of restarts of the witness
           Broken       \* the rules to disable
@@ -76,11 +76,11 @@ ElectAlone(s) ==
   /\ \/ s \in alone /\ UNCHANGED <<paired, alone, vm, members>>
      \/ /\ s \in log[s].survivor \ alone /\ ~Rule("AloneAfterBoot")
         /\ alone' = alone \cup {s} /\ UNCHANGED <<paired, vm, members>>
-     \/ /\ s \in log[s].survivor \ alone /\ "forceAlone" \in Faults
+     \/ /\ s \notin alone /\ "forceAlone" \in Faults
         /\ alone' = {s} /\ paired' = {} /\ vm' = {} /\ members' = {}
   /\ s \notin members
   /\ terms < MaxTerms /\ terms' = terms + 1
-  /\ Write({s}, [log[s] EXCEPT !.term = @ + 1, !.index = 0])
+  /\ Write({s}, [log[s] EXCEPT !.term = @ + 1, !.index = 0, !.survivor = {s}, !.off = {Peer(s)}])
   /\ UNCHANGED <<backup, witness>>
 
 \* A power-off by the BMC or by a person, or a wait for the watchdog. A survivor feeds its
@@ -99,6 +99,16 @@ Record(s) ==
            [log[s] EXCEPT !.survivor = {s}, !.index = @ + 1])
   /\ alone' = alone \cup {s}
   /\ UNCHANGED <<backup, members, terms, witness, paired, vm>>
+
+\* The peer of s shuts down cleanly. The witness may have been excluded, and then misses the entry.
+PeerLeaves(s) ==
+  /\ "shutdown" \in Faults /\ Servers \subseteq members
+  /\ \E others \in SUBSET {"w"} :
+       /\ Write((IF Rule("LeaveBeforeRecord") THEN Servers ELSE {s}) \cup others,
+                [log[s] EXCEPT !.off = {Peer(s)}, !.survivor = {s}, !.index = @ + 1])
+       /\ members' = IF others = {} THEN {} ELSE {s, "w"}
+  /\ alone' = alone \cup {s} /\ paired' = paired \cap {s} /\ vm' = vm \cap {s}
+  /\ UNCHANGED <<backup, terms, witness>>
 
 Start(s) ==
   /\ \/ Servers \subseteq members /\ vm = {}
@@ -127,7 +137,7 @@ LoseWitness ==
 
 Next == \/ Rejoin \/ Backup \/ LoseWitness
         \/ \E s \in Servers : \/ Elect(s, {}) \/ Elect(s, {Peer(s)}) \/ ElectAlone(s)
-                              \/ Fence(s) \/ Record(s) \/ Start(s) \/ Reboot(s)
+                              \/ Fence(s) \/ Record(s) \/ PeerLeaves(s) \/ Start(s) \/ Reboot(s)
 Spec == Init /\ [][Next]_vars
 
 NeverTwice == vm # Servers

@@ -198,7 +198,9 @@ LeadAlone(n) ==
 (* A daemon that finds a record after a boot reads the peer's power first. *)
 CheckPeer(n) ==
   /\ power[n] /\ disk[n].lastMan # "no" /\ ~daemon[n].trusted
-  /\ ~power[Peer(n)] \/ "bmcUnreachable" \in Faults \/ "OneReadingTrustsRecord" \in Broken
+  /\ \/ ~power[Peer(n)] \/ "OneReadingTrustsRecord" \in Broken
+     \/ "bmcUnreachable" \in Faults \* The rest of the network answers.
+     \/ "unplugged" \in Faults /\ "TrustWithoutNetwork" \in Broken
   /\ daemon' = [daemon EXCEPT ![n].trusted = TRUE]
   /\ UNCHANGED <<power, incarnation, holds, disk, committed, used>>
 
