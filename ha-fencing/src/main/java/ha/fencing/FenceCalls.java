@@ -65,6 +65,10 @@ final class FenceCalls {
     answers.put(attempt.device(), attempt.result().cause());
   }
 
+  boolean isAnyReady() {
+    return !aboutToOrder.isEmpty();
+  }
+
   void aboutToPowerOff(long call) {
     aboutToOrder.add(call);
   }

@@ -25,6 +25,11 @@ final class FenceLevels {
     return number;
   }
 
+  /** Such a level needs no login, so the end of a turn is enough for it. */
+  boolean isNextSelfFencing() {
+    return number < all.size() && all.get(number).stream().noneMatch(FenceDevice::readsPower);
+  }
+
   List<FenceDevice> devices() {
     return all.get(number - 1);
   }

@@ -122,6 +122,10 @@ final class MergedRequests {
     return turns.grace();
   }
 
+  boolean takeTurns() {
+    return turns.length().isPositive();
+  }
+
   boolean hasOneRound() {
     return turns.oneRound();
   }

@@ -43,6 +43,9 @@ final class PowerOffPhase {
 
   private MonoTime notBefore;
 
+  /** When the running power-off calls are given up unless a device has answered. */
+  private Optional<MonoTime> yieldAt = Optional.empty();
+
   PowerOffPhase(
       FenceRequest request,
       MergedRequests requests,
@@ -93,12 +96,23 @@ final class PowerOffPhase {
 
   /** The other times at which this phase may need a wakeup. */
   Stream<MonoTime> wakeupTimes(MonoTime at) {
-    return Stream.of(requests.inTurn(at), timing.sendAt(at), timing.loginAt(), requests.deadline());
+    return Stream.of(
+        requests.inTurn(at),
+        timing.sendAt(at),
+        timing.loginAt(),
+        yieldAt.orElse(requests.deadline()),
+        requests.deadline());
   }
 
   /** The last check before each power-off: it must still be wanted, and in this node's turn. */
   void answerPowerOffRequests(MonoTime at) {
     now = at;
+    if (calls.isAnyReady()) {
+      yieldAt = Optional.empty();
+    } else if (yieldAt.filter(end -> !now.before(end)).isPresent()) {
+      yieldAt = Optional.empty();
+      calls.abortAll("no answer in this node's turn, so the next level is tried");
+    }
     boolean wanted = !requests.areStopped();
     if (wanted && !polling.isSustainedOff() && now.before(timing.sendAt(now))) {
       if (commands.isEmpty() && timing.isTooEarly(now)) {
@@ -177,6 +191,8 @@ final class PowerOffPhase {
         || (!polling.isSustainedOff() && isLimited())) {
       awaitPendingCommands();
     } else {
+      yieldAt =
+          timing.yieldAt(now).filter(_ -> levels.isNextSelfFencing() && !polling.isSustainedOff());
       call(Step.OFF, levels.devices(), levels.share(requests.deadline().since(now)));
     }
     return true;
@@ -187,6 +203,7 @@ final class PowerOffPhase {
   }
 
   private void powerOffAnswered(List<FenceDevice> devices) {
+    yieldAt = Optional.empty();
     polling.clear();
     if (calls.any(cause -> cause == Cause.ALREADY_OFF)) {
       commands.effectWasNotSeen();

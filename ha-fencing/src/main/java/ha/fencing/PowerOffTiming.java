@@ -1,7 +1,9 @@
 package ha.fencing;
 
 import ha.model.MonoTime;
+import ha.model.Turns;
 import java.time.Duration;
+import java.util.Optional;
 
 /** When a fence logs in to its devices, and when it may send the power-off. */
 final class PowerOffTiming {
@@ -51,6 +53,12 @@ final class PowerOffTiming {
   MonoTime sendAt(MonoTime now) {
     MonoTime earliest = logsInEarly ? now.max(requests.delayEnd()) : now;
     return earliest.before(graceEnd) ? earliest : requests.inTurn(earliest);
+  }
+
+  /** When a silent level must leave the rest of the next turn to the following level. */
+  Optional<MonoTime> yieldAt(MonoTime now) {
+    return Optional.of(sendAt(now).plus(Turns.PROMPT))
+        .filter(at -> requests.takeTurns() && requests.inTurn(at).equals(at));
   }
 
   /** Whether to log in again later, because a waiting call could time out during the last turn. */
