@@ -144,9 +144,18 @@ public sealed interface Order {
    * An administrator states that a lost node is off. Its resources are then recovered.
    *
    * @param acceptDataLoss must be true if the node may have written alone after the takeover window
+   * @param ignorePowerState true if the node's fence device wrongly reports that it is on
    */
-  record FenceConfirmOrder(NodeName node, String reason, Optional<Boolean> acceptDataLoss)
+  record FenceConfirmOrder(
+      NodeName node,
+      String reason,
+      Optional<Boolean> acceptDataLoss,
+      Optional<Boolean> ignorePowerState)
       implements Order {
+    public FenceConfirmOrder(NodeName node, String reason, Optional<Boolean> acceptDataLoss) {
+      this(node, reason, acceptDataLoss, Optional.empty());
+    }
+
     public FenceConfirmOrder(NodeName node, String reason) {
       this(node, reason, Optional.empty());
     }
@@ -156,10 +165,16 @@ public sealed interface Order {
    * Lets the answering node lead without quorum.
    *
    * @param off the nodes that the administrator confirms as off; must list every missing node
+   * @param ignorePowerState true if a fence device wrongly reports that one of them is on
    */
-  record LeadAloneOrder(List<NodeName> off, String reason) implements Order {
+  record LeadAloneOrder(List<NodeName> off, String reason, Optional<Boolean> ignorePowerState)
+      implements Order {
     public LeadAloneOrder {
       off = List.copyOf(off);
+    }
+
+    public LeadAloneOrder(List<NodeName> off, String reason) {
+      this(off, reason, Optional.empty());
     }
   }
 }

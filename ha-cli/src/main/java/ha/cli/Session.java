@@ -55,6 +55,10 @@ public final class Session {
   public <Q extends Record, A> A ask(Endpoint<Q, A> endpoint, Q request) {
     // Avoids record equality and pattern switches, which would each add 5 ms to every command.
     boolean takesLong = LONG_ONES.stream().anyMatch(one -> one.path().equals(endpoint.path()));
+    return ask(endpoint, request, takesLong);
+  }
+
+  private <Q extends Record, A> A ask(Endpoint<Q, A> endpoint, Q request, boolean takesLong) {
     Reply<A> reply = client.call(endpoint, request, takesLong ? grace : Duration.ZERO);
     if (reply instanceof Reply.Failed<A> failed) {
       throw failed.error().is(RequestError.NO_SUCH_ENDPOINT)
@@ -96,7 +100,7 @@ public final class Session {
 
   /** Submits an order, and returns when it is committed. */
   public OrderAccepted order(Order order) {
-    return ask(Endpoints.ORDER, new OrderRequest(order));
+    return ask(Endpoints.ORDER, new OrderRequest(order), order instanceof Order.FenceOrder);
   }
 
   /** The given configuration revision, or the current one. */

@@ -298,15 +298,16 @@ final class Simulation {
   }
 
   /**
-   * A fenced server and the witness must wait for the other server, which may have committed
-   * entries alone (S4). The manual states this limit.
+   * After a fence or a shutdown, a server and the witness must wait for the other server, which may
+   * have committed entries alone (S4). The manual states this limit.
    */
   private boolean isSurvivorDead() {
     Electorate electorate = Electorate.of(world.blueprint().definitions());
     return world.machines().stream()
         .filter(Machine::isBroken)
         .flatMap(dead -> electorate.otherBesideWitness(dead.name()).stream())
-        .anyMatch(peer -> oracle.committed().node(peer).standing() == Standing.FENCED);
+        .map(peer -> oracle.committed().node(peer).standing())
+        .anyMatch(standing -> standing == Standing.FENCED || standing == Standing.LEFT);
   }
 
   private boolean hasMajority() {

@@ -78,7 +78,9 @@ final class TakeoverWindowTest {
       List<ApiReply> replies = new ArrayList<>();
       ApiCall call = ApiCall.to(endpoint, body, "root@" + server.machine());
       server.machine().daemon().orElseThrow().call(call, replies::add);
-      pass(1);
+      do {
+        pass(1);
+      } while (replies.isEmpty() && violation().isEmpty());
       return replies.getFirst();
     }
 

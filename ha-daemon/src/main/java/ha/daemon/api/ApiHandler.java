@@ -100,6 +100,7 @@ public final class ApiHandler {
   private final CallQueue queue = new CallQueue();
   private final TreeMap<Long, Waiting> waiting = new TreeMap<>();
   private final Map<Long, Recording> recording = new TreeMap<>();
+  private final PowerChecks powerChecks = new PowerChecks();
   private final RequestDispatcher answers;
   private long tokens;
 
@@ -198,15 +199,47 @@ public final class ApiHandler {
         conclude(number, Lane.SHORT, CallResult.bug(call.toString(), e), ClusterRecord.EMPTY, out);
       }
     } else {
-      Queued queued = new Queued(number, call, endpoint.get(), now.plus(TIMEOUT), 1);
-      if (queue.add(queued)) {
-        next(queued.lane(), situation, now, out);
+      enqueue(new Queued(number, call, endpoint.get(), now.plus(TIMEOUT), 1), situation, now, out);
+    }
+    return out;
+  }
+
+  private void enqueue(
+      Queued queued, Supplier<ApiView> situation, MonoTime now, List<ApiEffect> out) {
+    if (queue.add(queued)) {
+      next(queued.lane(), situation, now, out);
+    } else {
+      String message = "the daemon has too many requests in its queue";
+      answer(
+          queued.number(),
+          ApiReply.failed(Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, RETRY),
+          out);
+    }
+  }
+
+  /** Handles the result of {@link ApiEffect.CheckPower}. The waiting calls are evaluated again. */
+  public List<ApiEffect> powerChecked(
+      NodeName node, boolean on, Supplier<ApiView> situation, MonoTime now) {
+    List<ApiEffect> out = new ArrayList<>();
+    for (var held : powerChecks.release(call -> call.check().node().equals(node))) {
+      if (on) {
+        answer(held.queued().number(), ApiReply.failed(held.check().refusal()), out);
       } else {
-        String message = "the daemon has too many requests in its queue";
-        answer(
-            number, ApiReply.failed(Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, RETRY), out);
+        enqueue(held.queued().afterPowerCheck(), situation, now, out);
       }
     }
+    return out;
+  }
+
+  /** With a silent fence device, the administrator's word counts. */
+  public List<ApiEffect> tick(Supplier<ApiView> situation, MonoTime now) {
+    if (powerChecks.isEmpty()) {
+      return List.of();
+    }
+    List<ApiEffect> out = new ArrayList<>();
+    powerChecks
+        .release(call -> !now.before(call.until()))
+        .forEach(held -> enqueue(held.queued().afterPowerCheck(), situation, now, out));
     return out;
   }
 
@@ -268,7 +301,15 @@ public final class ApiHandler {
       return out;
     }
     Queued queued = running.queued();
-    boolean acts = what instanceof CallResult.ToCommit || what instanceof CallResult.Leaderless;
+    if (what instanceof CallResult.UnlessPoweredOn check && queued.powerChecked()) {
+      what = check.result();
+    } else if (what instanceof CallResult.UnlessPoweredOn check) {
+      powerChecks.hold(queued, check, now);
+    }
+    boolean acts =
+        what instanceof CallResult.ToCommit
+            || what instanceof CallResult.Leaderless
+            || what instanceof CallResult.NeedsFence;
     boolean stale =
         (acts && !precondition.isAs(running.ground()))
             || (what instanceof CallResult.ToCommit request
@@ -298,6 +339,8 @@ public final class ApiHandler {
         answer(number, a.reply(), out);
       }
       case CallResult.Refused(ApiError error) -> answer(number, ApiReply.failed(error), out);
+      case CallResult.UnlessPoweredOn check -> out.add(new ApiEffect.CheckPower(check.node()));
+      case CallResult.NeedsFence fence -> out.add(new ApiEffect.FenceWithoutLeader(number, fence));
       case CallResult.NeedsNodeQuery asking -> out.add(new ApiEffect.AskNodes(number, asking));
       case CallResult.Leaderless word -> {
         out.addAll(word.effects());

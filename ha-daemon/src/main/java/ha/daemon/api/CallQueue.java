@@ -35,13 +35,27 @@ final class CallQueue {
    * @param until the time at which the caller times out
    * @param tries the number of evaluations, including this one
    */
-  record Queued(long number, ApiCall call, Endpoint<?, ?> endpoint, MonoTime until, int tries) {
+  record Queued(
+      long number,
+      ApiCall call,
+      Endpoint<?, ?> endpoint,
+      MonoTime until,
+      int tries,
+      boolean powerChecked) {
+    Queued(long number, ApiCall call, Endpoint<?, ?> endpoint, MonoTime until, int tries) {
+      this(number, call, endpoint, until, tries, false);
+    }
+
     Lane lane() {
       return Lane.of(endpoint);
     }
 
     Queued again() {
-      return new Queued(number, call, endpoint, until, tries + 1);
+      return new Queued(number, call, endpoint, until, tries + 1, powerChecked);
+    }
+
+    Queued afterPowerCheck() {
+      return new Queued(number, call, endpoint, until, tries, true);
     }
   }
 

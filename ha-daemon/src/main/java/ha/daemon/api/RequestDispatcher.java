@@ -142,7 +142,7 @@ final class RequestDispatcher {
       Order order = request.order();
       require(AccessControl.of(order), call, s);
       return endpoint.equals(Endpoints.ORDER)
-          ? order(request, call, s)
+          ? PowerChecks.addTo(order(request, call, s), order, s)
           : preview(order, call.author(), s);
     }
     Record answer = question(endpoint, call.query(), s, lately);

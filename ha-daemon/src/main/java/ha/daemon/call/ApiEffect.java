@@ -35,4 +35,10 @@ public sealed interface ApiEffect {
 
   /** An administrator forces quorum on this node. */
   record ForceQuorum(String author, String reason) implements ApiEffect {}
+
+  /** Reads a node's power state, and passes it to {@link ApiHandler#powerChecked}. */
+  record CheckPower(NodeName node) implements ApiEffect {}
+
+  /** Fence the peer, then answer the call. */
+  record FenceWithoutLeader(long number, CallResult.NeedsFence what) implements ApiEffect {}
 }

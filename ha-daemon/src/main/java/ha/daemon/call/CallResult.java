@@ -8,6 +8,7 @@ import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.message.Fix;
+import ha.model.plan.PlannedAction.FenceMode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -46,6 +47,13 @@ public sealed interface CallResult {
             Fix.run("journalctl", "-u", "had")),
         Optional.of("Bug in " + where + ": " + stack));
   }
+
+  /** The result applies unless a fence device reports that the node is on. */
+  record UnlessPoweredOn(NodeName node, ApiError refusal, CallResult result)
+      implements CallResult {}
+
+  /** Fences the peer while there is no leader. The reply waits for the result. */
+  record NeedsFence(NodeName node, FenceMode mode, String reason) implements CallResult {}
 
   record Refused(ApiError error) implements CallResult {}
 

@@ -35,6 +35,7 @@ import ha.model.ledger.ConsoleAccess;
 import ha.model.ledger.EntryLimits;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.RestoredStorage;
+import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -61,6 +62,7 @@ public final class NodeCore {
   private final UnrecordedConfirmations confirmations = new UnrecordedConfirmations();
   private final OpenFences fences = new OpenFences();
   private final CompletedFences completed = new CompletedFences();
+  private final FenceReplies fenceReplies = new FenceReplies();
   private final FenceHandover handover;
   private final LedgerMaintenance ledgerUpkeep;
   private final DetectionTuner detectionReview = new DetectionTuner();
@@ -196,8 +198,13 @@ public final class NodeCore {
         agreement(new AgreementEvent.Tick());
         controller(e);
         calls.tick(now, out);
+        handler(handler.tick(this::situation, now));
         linkOutages.tick(controller.isLeading(), wall).ifPresent(this::agreement);
         detectionReview.tick(controller, agreement.format(), now, wall).ifPresent(this::agreement);
+      }
+      case CoreEvent.ForAgreement(AgreementEvent.PeerPowerChecked e) -> {
+        agreement(e);
+        handler(handler.powerChecked(e.node(), e.isOn(), this::situation, now));
       }
       case CoreEvent.ForAgreement e -> agreement(e.event());
       case CoreEvent.FenceProgressed e -> fenceProgressed(e);
@@ -365,6 +372,7 @@ public final class NodeCore {
       controller(e);
     }
     news.ifPresent(this::agreement);
+    handler(fenceReplies.progressed(e, handler.feed().cursor()));
     if (e.progress() instanceof FenceProgress.Failed) {
       targets.removeAll(fences.targetsOfLeader());
       handover.consider(targets, true, controller, now).ifPresent(this::agreement);
@@ -462,6 +470,13 @@ public final class NodeCore {
         case ApiEffect.Bug e -> log(e.text());
         case ApiEffect.ConfirmNodeOff e ->
             agreement(confirmations.add(e, agreement.view(), controller.record(), wall));
+        case ApiEffect.CheckPower e -> execute(new AgreementEffect.CheckPeerPower(e.node()));
+        case ApiEffect.FenceWithoutLeader e -> {
+          fenceReplies.await(fences.begin(e.what(), agreement.view(), peerFencing(), out), e);
+          if (e.what().mode() == FenceMode.OFF) {
+            agreement(new AgreementEvent.PowerOffRequested(e.what().node()));
+          }
+        }
         case ApiEffect.ShutDownAlone e -> controller(new CoreEvent.ShutdownRequested(e.request()));
         case ApiEffect.ForceQuorum e ->
             agreement(new AgreementEvent.LeadAloneOrdered(e.author(), e.reason()));

@@ -1,6 +1,7 @@
 package ha.daemon.core;
 
 import ha.daemon.api.replica.PeerFencing;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.event.ControllerEvent;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress.OnEnded;
@@ -9,6 +10,7 @@ import ha.daemon.controller.event.CoreEvent;
 import ha.fencing.device.Target;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.AgreementView;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -37,6 +39,9 @@ final class OpenFences {
 
   /** A canceled fence powers its node on again if the power-off was already sent. */
   private final Set<Long> canceled = new HashSet<>();
+
+  /** An administrator's requests without a leader, which the agreement does not cancel. */
+  private final Set<Long> manual = new HashSet<>();
 
   private Optional<MonoTime> mayGoOffUntil = Optional.empty();
   private boolean excluded;
@@ -108,7 +113,7 @@ final class OpenFences {
     // A node that is reported as back is powered on again if the power-off was already sent.
     Incarnation back = StaysOff.byAdministrator(record, e.node()) ? Incarnation.UNKNOWN : e.back();
     open.forEach((request, fenced) -> {
-      if (fenced.node().equals(e.node()) && !fenced.off()) {
+      if (fenced.node().equals(e.node()) && !fenced.off() && !manual.contains(request)) {
         canceled.add(request);
         out.add(new CoreEffect.CancelFence(request, back, e.reason()));
       }
@@ -167,7 +172,11 @@ final class OpenFences {
           new AgreementEvent.FenceFailed(e.node(), e.incarnation(), "", refusal.get()));
     }
     open.replaceAll((request, old) -> {
-      boolean same = !isOfLeader(request) && old.wanted() && old.node().equals(e.node());
+      boolean same =
+          !isOfLeader(request)
+              && !manual.contains(request)
+              && old.wanted()
+              && old.node().equals(e.node());
       if (same) {
         out.add(
             new CoreEffect.CancelFence(request, Incarnation.UNKNOWN, "replaced by a new attempt"));
@@ -181,6 +190,15 @@ final class OpenFences {
         rules,
         out);
     return Optional.empty();
+  }
+
+  /** Starts an administrator's fence without waiting for a turn, and returns its number. */
+  long begin(CallResult.NeedsFence e, AgreementView view, PeerFencing rules, List<CoreEffect> out) {
+    Incarnation incarnation = QuorumText.latestIncarnation(e.node(), view, rules.record());
+    FenceMode mode = rules.staysOff(e.node()) ? FenceMode.OFF : e.mode();
+    start(CoreEffect.Fence.now(- ++requests, e.node(), incarnation, mode, e.reason()), rules, out);
+    manual.add(-requests);
+    return -requests;
   }
 
   /** Powers on a peer that an earlier incarnation of this daemon may have left off. */
@@ -217,6 +235,7 @@ final class OpenFences {
             : open.remove(e.request());
     keptOff.retainAll(open.keySet());
     canceled.retainAll(open.keySet());
+    manual.retainAll(open.keySet());
     if (fenced != null && isOfLeader(e.request())) {
       if (e.progress() instanceof FenceProgress.OffConfirmed off) {
         // Otherwise the survivor of two nodes would fence its peer a second time.

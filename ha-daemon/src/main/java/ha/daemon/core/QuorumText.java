@@ -75,7 +75,7 @@ final class QuorumText {
   private static String reason(AgreementView view, boolean two) {
     Optional<NodeName> peer = view.electorate().otherBesideWitness(view.self());
     if (peer.isPresent() && view.members().size() == 1) {
-      return peer.get() + " is confirmed off";
+      return peer.get() + " has shut down or is confirmed off";
     }
     return two && view.members().size() == 1
         ? view.lastMan()
@@ -113,6 +113,7 @@ final class QuorumText {
       case WaitReason.FirstStart r -> new WaitingForAllNodes(r.missing());
       case WaitReason.PeerUnseen r -> new WaitingForPeer(r.peer(), r.confirmedOff());
       case WaitReason.PeerNotOff r -> new PeerMayBeRunning(r.peer(), r.poweredOn());
+      case WaitReason.NetworkSilent r -> new QuorumProblems.WaitingForNetwork(r.peer());
       case WaitReason.PeerRestarting r -> new DaemonRestarting(r.peer());
       case WaitReason.PeerUnconfirmed r ->
           r.failure().map(QuorumText::failed).orElse(new FencingPeer(r.peer()));
@@ -148,7 +149,14 @@ final class QuorumText {
     if (view.electorate().voters().size() != 2) {
       List<String> names = missing.stream().map(node -> named(view, node)).toList();
       Fix start = Fix.advice("start " + Phrases.any(names) + port);
-      return view.waitReason().orElseThrow() instanceof WaitReason.PeerUnseen unseen
+      WaitReason reason = view.waitReason().orElseThrow();
+      Optional<NodeName> peer = view.electorate().otherBesideWitness(view.self());
+      if (reason instanceof WaitReason.MajorityMissing majority
+          && majority.canBeForced()
+          && age.compareTo(FIRST_MOMENTS) >= 0) {
+        return List.of(start, QuorumProblems.forceQuorum(peer.orElseThrow()));
+      }
+      return reason instanceof WaitReason.PeerUnseen unseen
           ? withoutPeer(view, unseen.peer(), start, age)
           : List.of(start);
     }
@@ -173,6 +181,9 @@ final class QuorumText {
     if (reason instanceof WaitReason.MajorityMissing) {
       return List.of(start); // The configuration does not let one node continue alone.
     }
+    if (reason instanceof WaitReason.NetworkSilent) {
+      return List.of(Fix.advice("connect the network cables"), QuorumProblems.forceQuorum(peer));
+    }
     if (reason instanceof WaitReason.PeerUnconfirmed) {
       return List.of(QuorumProblems.confirmOff(peer), start);
     }
@@ -192,11 +203,13 @@ final class QuorumText {
   /** The daemon versions of this node and the reachable nodes. */
   static SortedMap<NodeName, Program> programs(AgreementView view) {
     TreeMap<NodeName, Program> programs = new TreeMap<>();
-    programs.put(view.self(), new Program(view.build().version(), Optional.empty()));
+    programs.put(view.self(), new Program(view.build().version(), Optional.empty(), false));
     view.peers().stream()
         .filter(PeerView::heard)
         .forEach(peer ->
-            programs.put(peer.node(), new Program(peer.build().version(), peer.incompatibility())));
+            programs.put(
+                peer.node(),
+                new Program(peer.build().version(), peer.incompatibility(), peer.slowWitness())));
     return programs;
   }
 

@@ -174,6 +174,8 @@ public abstract class HandlerScene {
                 handler,
                 handler.evaluated(number, work.get(), Precondition.of(s), () -> s, NOW),
                 s));
+      } else if (effect instanceof ApiEffect.CheckPower(NodeName node)) {
+        all.addAll(considered(handler, handler.powerChecked(node, false, () -> s, NOW), s));
       } else {
         all.add(effect);
       }

@@ -239,6 +239,12 @@ final class Bus {
         waiting.add(
             () -> step(from, new CoreEvent.ForAgreement(new AgreementEvent.Persisted(e.ticket()))));
       }
+      case CoreEffect.OfAgreement(AgreementEffect.CheckPeerPower e) -> {
+        var silent =
+            new AgreementEvent.PeerPowerChecked(
+                e.node(), AgreementEvent.PeerPowerChecked.Power.UNKNOWN);
+        waiting.add(() -> step(from, new CoreEvent.ForAgreement(silent)));
+      }
       case CoreEffect.Fence e -> fenced.add(e);
       case CoreEffect.CancelFence e -> calledOff.add(e.request());
       case CoreEffect.AbortFence e -> brokenOff.add(e.request());

@@ -14,7 +14,6 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -225,6 +224,10 @@ public final class Agreement {
       case AgreementEvent.PeerPowerChecked checked -> {
         state.lastManCheck.answered(checked);
         state.takeover.powerChecked(checked);
+      }
+      case AgreementEvent.PowerOffRequested e -> {
+        state.power.vouched(e.node());
+        state.takeover.leavePeerOff();
       }
       case AgreementEvent.LastManIsCurrent _ -> state.lastManCheck.verified();
       case AgreementEvent.HandOver handOver -> state.election.handOver(handOver);
@@ -461,21 +464,8 @@ public final class Agreement {
   /** Returns a snapshot of the current state. */
   public AgreementView view() {
     TermRole role = state.role;
-    List<AgreementView.PeerView> peers = new ArrayList<>();
-    for (NodeName node : state.others()) {
-      Peer peer = state.detector.of(node);
-      boolean heard = state.detector.isHeard(node);
-      PeerMessage.Role theirs = peer.beat == null ? PeerMessage.Role.FREE : peer.beat.role();
-      peers.add(
-          new AgreementView.PeerView(
-              node,
-              peer.incarnation,
-              heard,
-              state.detector.alive(node),
-              theirs,
-              state.formats.of(node),
-              heard ? state.formats.incompatibility(node) : Optional.empty()));
-    }
+    List<AgreementView.PeerView> peers =
+        state.others().stream().map(node -> AgreementView.PeerView.of(node, state)).toList();
     boolean acts = mayAct(state.now);
     return new AgreementView(
         state.self,

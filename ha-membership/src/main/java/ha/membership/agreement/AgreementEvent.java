@@ -33,15 +33,24 @@ public sealed interface AgreementEvent {
 
   /** The answer to {@link AgreementEffect.CheckPeerPower}. */
   record PeerPowerChecked(NodeName node, Power power) implements AgreementEvent {
+    public boolean isOn() {
+      return power == Power.ON;
+    }
+
     /** OFF requires several consecutive readings. A node without a power device is UNKNOWN. */
     public enum Power {
       ON,
       OFF,
       /** The device refuses the login or is misconfigured, so it has not lost power. */
       REFUSED,
+      /** Nothing else answers this node either, so the device's silence proves nothing. */
+      NO_NETWORK,
       UNKNOWN
     }
   }
+
+  /** An administrator powers the peer off, so this node must not power it on. */
+  record PowerOffRequested(NodeName node) implements AgreementEvent {}
 
   /** The last-man record on the disk was written since this boot, so it was not restored. */
   record LastManIsCurrent() implements AgreementEvent {}

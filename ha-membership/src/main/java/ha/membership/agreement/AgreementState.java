@@ -40,6 +40,7 @@ final class AgreementState {
   final RestartGrace grace;
   final LastManCheck lastManCheck;
   final SurvivorQuorum survivor;
+  final SlowWitnesses slowWitnesses;
   final CleanShutdown shutdown;
   final AwaitingFence awaitingFence;
   final FormatNegotiation formats;
@@ -102,6 +103,7 @@ final class AgreementState {
     this.grace = new RestartGrace(this);
     this.lastManCheck = new LastManCheck(this);
     this.survivor = new SurvivorQuorum(this);
+    this.slowWitnesses = new SlowWitnesses(this);
     this.shutdown = new CleanShutdown(this);
     this.awaitingFence = new AwaitingFence(this);
     this.formats = new FormatNegotiation(this);
@@ -252,6 +254,7 @@ final class AgreementState {
     switch (entry.entry()) {
       case LedgerEntry.TermBegan began -> role.termCommitted(began);
       case LedgerEntry.NodeLeft left -> twoNodes.leftCommitted(left, before);
+      case LedgerEntry.NodeKeeps keeps -> survivor.keepsResources(keeps);
       case LedgerEntry.FormatRaised _ -> detectionChange.formatRaised(entry.index());
       case LedgerEntry.FenceOrdered fence when fence.node().equals(self) -> twoNodes.skipRound();
       default -> {}

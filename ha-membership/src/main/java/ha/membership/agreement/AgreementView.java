@@ -61,5 +61,21 @@ public record AgreementView(
       boolean bothWays,
       PeerMessage.Role role,
       Build build,
-      Optional<String> incompatibility) {}
+      Optional<String> incompatibility,
+      boolean slowWitness) {
+    static PeerView of(NodeName node, AgreementState state) {
+      FailureDetector.Peer peer = state.detector.of(node);
+      boolean heard = state.detector.isHeard(node);
+      boolean slow = state.slowWitnesses.contains(node) || state.detector.hasBadDisk(node);
+      return new PeerView(
+          node,
+          peer.incarnation,
+          heard,
+          state.detector.alive(node),
+          peer.beat == null ? PeerMessage.Role.FREE : peer.beat.role(),
+          state.formats.of(node),
+          heard ? state.formats.incompatibility(node) : Optional.empty(),
+          slow && state.electorate().isWitness(node));
+    }
+  }
 }

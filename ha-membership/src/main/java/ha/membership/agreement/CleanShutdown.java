@@ -7,6 +7,8 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.snapshot.Standing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Handles a clean shutdown. The leaving node announces it in every heartbeat and never acts again
@@ -87,15 +89,29 @@ final class CleanShutdown {
       if (!node.equals(state.self)
           && state.twoNodes.announcedShutdown(node, incarnation)
           && isUnrecorded(node, incarnation)) {
-        entries.add(new LedgerEntry.NodeLeft(state.wall, node, incarnation));
+        entries.addAll(shutdownOf(node, incarnation, leaderTerm));
       }
     }
     if (leaving && isUnrecorded(state.self, state.incarnation)) {
-      entries.add(new LedgerEntry.NodeLeft(state.wall, state.self, state.incarnation));
+      entries.addAll(shutdownOf(state.self, state.incarnation, leaderTerm));
     }
     if (!entries.isEmpty()) {
       leaderTerm.record(entries);
     }
+  }
+
+  private List<LedgerEntry> shutdownOf(NodeName node, Incarnation incarnation, LeaderTerm term) {
+    Map<NodeName, Incarnation> staying = new TreeMap<>(term.members());
+    staying
+        .entrySet()
+        .removeIf(member ->
+            member.getKey().equals(state.self)
+                ? leaving
+                : state.twoNodes.announcedShutdown(member.getKey(), member.getValue()));
+    List<LedgerEntry> entries = new ArrayList<>();
+    state.survivor.beforeShutdownOf(node, incarnation, staying).ifPresent(entries::add);
+    entries.add(new LedgerEntry.NodeLeft(state.wall, node, incarnation));
+    return entries;
   }
 
   private boolean isUnrecorded(NodeName node, Incarnation incarnation) {

@@ -25,6 +25,9 @@ final class DetectionChange {
   /** A node that has committed this log index uses the same timeouts as this node. */
   private long changedAt;
 
+  /** The same for all changes except an automatic one of the detection timeout. */
+  private long reconfiguredAt;
+
   /** The value of {@link #turnsEnd} for a node that still uses the previous timeouts. */
   private Duration formerTurnsEnd = Duration.ZERO;
 
@@ -57,6 +60,9 @@ final class DetectionChange {
     boolean otherDelay =
         !settings.fenceDelay().equals(state.settings.fenceDelay())
             || !settings.fenceDelayInFormat4().equals(state.settings.fenceDelayInFormat4());
+    if (otherDelay || !settings.range().equals(state.settings.range())) {
+      reconfiguredAt = state.log.commit();
+    }
     if (otherDetection || otherDelay) {
       changedAt = state.log.commit();
       formerTurnsEnd = turnsEnd();
@@ -85,6 +91,7 @@ final class DetectionChange {
   /** A new format may change the default fence delay and the turns. */
   void formatRaised(long index) {
     changedAt = Math.max(changedAt, index);
+    reconfiguredAt = Math.max(reconfiguredAt, index);
   }
 
   /**
@@ -137,6 +144,20 @@ final class DetectionChange {
     Duration end = turnsEnd();
     return (behind && formerTurnsEnd.compareTo(end) > 0 ? formerTurnsEnd : end)
         .minus(settings.detection());
+  }
+
+  /**
+   * A shorter alternative to {@link #extraFenceDelay}: this node counts from the maximum detection
+   * timeout. It is then never early, and late by at most a third of a turn. Empty if it could be
+   * later.
+   */
+  Optional<Duration> tolerableShift(NodeName other) {
+    DetectionBounds range = state.settings.range();
+    boolean small =
+        range.most().minus(range.least()).multipliedBy(3).compareTo(state.fenceDelay()) <= 0;
+    return small && !state.detector.reports(other, beat -> beat.commit() < reconfiguredAt)
+        ? Optional.of(range.most().minus(state.settings.detection()))
+        : Optional.empty();
   }
 
   /** The time from a split until every rank has had its turn, at the maximum detection timeout. */

@@ -301,6 +301,7 @@ final class Election {
         all.add(node);
       }
     }
+    state.slowWitnesses.removeFrom(all);
     return all;
   }
 
@@ -431,6 +432,7 @@ final class Election {
               || desired.containsKey(node)
               || (candidates.contains(node) && state.detector.canJudge() && isSplitStable())
               || shunned.containsKey(node)
+              || state.slowWitnesses.contains(node)
               || !state.configured(node)
               || state.detector.of(node).incarnation.newerThan(member.getValue())
               || state.twoNodes.isKnownEnded(node)
@@ -488,6 +490,9 @@ final class Election {
     SortedSet<NodeName> absent = electorate.voters();
     absent.removeAll(present);
     return new WaitReason.MajorityMissing(
-        electorate.votesOf(present), electorate.votesOfAll(), List.copyOf(absent));
+        electorate.votesOf(present),
+        electorate.votesOfAll(),
+        List.copyOf(absent),
+        state.survivor.isPossible());
   }
 }

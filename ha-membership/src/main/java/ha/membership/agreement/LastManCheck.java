@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * Verifies a last-man record that was found at startup. The record may come from a restored disk
  * snapshot while the peer runs all resources. It is therefore used only after the peer's power
- * state was queried, and never while the peer is powered on.
+ * state was queried, and never while the peer is powered on or this node reaches nothing.
  */
 final class LastManCheck {
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -30,6 +30,7 @@ final class LastManCheck {
   private boolean reading;
   private boolean seenOn;
   private boolean refused;
+  private boolean noNetwork;
   private int unanswered;
 
   LastManCheck(AgreementState state) {
@@ -46,6 +47,9 @@ final class LastManCheck {
 
   /** Why the peer may be running; empty if there is no sign of that. */
   Optional<WaitReason> objection(NodeName peer) {
+    if (isPending() && noNetwork && !seenOn) {
+      return Optional.of(new WaitReason.NetworkSilent(peer));
+    }
     return isPending() && (seenOn || refused)
         ? Optional.of(new WaitReason.PeerNotOff(peer, seenOn))
         : Optional.empty();
@@ -61,6 +65,7 @@ final class LastManCheck {
   void answered(AgreementEvent.PeerPowerChecked answer) {
     reading = false;
     refused = answer.power() == AgreementEvent.PeerPowerChecked.Power.REFUSED;
+    noNetwork = answer.power() == AgreementEvent.PeerPowerChecked.Power.NO_NETWORK;
     switch (answer.power()) {
       case OFF -> verified();
       case ON -> {
@@ -72,7 +77,7 @@ final class LastManCheck {
         }
         seenOn = true;
       }
-      case REFUSED -> unanswered = 0;
+      case REFUSED, NO_NETWORK -> unanswered = 0;
       // A peer that has lost its power usually takes its BMC with it.
       case UNKNOWN -> {
         if (!seenOn && ++unanswered >= MAX_UNANSWERED) {

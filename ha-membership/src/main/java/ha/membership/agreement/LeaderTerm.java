@@ -89,6 +89,7 @@ final class LeaderTerm {
   void invite(SortedSet<NodeName> newcomers) {
     stage = Stage.INVITING;
     asked = newcomers;
+    state.slowWitnesses.startWaiting();
     state.noteTerm(term);
     state.logMessage("Inviting " + Phrases.list(newcomers) + " to join leader term " + term + ".");
     sendProposal();
@@ -101,7 +102,7 @@ final class LeaderTerm {
 
   /** Resends the invitation when due. Returns a reason if the invitation has failed. */
   Optional<String> stillInviting() {
-    Optional<String> broken = memberProblem();
+    Optional<String> broken = memberProblem().or(this::slowWitness);
     if (broken.isPresent()) {
       return broken;
     }
@@ -120,6 +121,7 @@ final class LeaderTerm {
   void begin() {
     stage = Stage.ASKING;
     asked = new TreeSet<>(members.keySet());
+    state.slowWitnesses.startWaiting();
     progressAt = state.now;
     state.logMessage("Proposing term " + term + " with " + Phrases.list(members.keySet()) + ".");
     NodeIncarnation self = new NodeIncarnation(state.self, state.incarnation);
@@ -261,7 +263,7 @@ final class LeaderTerm {
     if (!state.configured(state.self)) {
       return Optional.of("this node was removed from the configuration");
     }
-    Optional<String> broken = memberProblem();
+    Optional<String> broken = memberProblem().or(this::slowWitness);
     if (broken.isEmpty() && !open() && state.hasElapsed(progressAt, proposalTimeout())) {
       state.election.retryLater();
       unanswered().forEach(state.election::exclude);
@@ -288,6 +290,14 @@ final class LeaderTerm {
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<String> slowWitness() {
+    return switch (stage) {
+      case INVITING, ASKING -> state.slowWitnesses.check(members.keySet(), unanswered().toList());
+      case BEGINNING -> state.slowWitnesses.check(members.keySet(), replication.behind(beginning));
+      case FETCHING, WAITING, CLEARING, OPEN -> Optional.empty();
+    };
   }
 
   /** The proposal timeout. Existing members get longer than joining nodes, for slow disks. */
@@ -338,6 +348,7 @@ final class LeaderTerm {
       return;
     }
     stage = Stage.BEGINNING;
+    state.slowWitnesses.startWaiting();
     List<LedgerEntry> entries = TermOpening.entries(state, membership, term, members);
     entries.replaceAll(state.annotation);
     List<LedgerEntry> marks = state.takeover.marks(promises);

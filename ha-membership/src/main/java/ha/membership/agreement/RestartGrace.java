@@ -214,9 +214,8 @@ final class RestartGrace {
   }
 
   /** Whether the peer leaves the first turn of rank 2 unused. */
-  boolean isSpareTurnFree(NodeName node) {
-    return lends(state.log.committedMembership())
-        && state.detectionChange.extraFenceDelay(node).isZero();
+  boolean lendsSpareTurn() {
+    return lends(state.log.committedMembership());
   }
 
   private boolean lends(MembershipRecord log) {

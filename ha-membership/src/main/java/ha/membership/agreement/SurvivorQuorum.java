@@ -1,6 +1,7 @@
 package ha.membership.agreement;
 
 import ha.membership.ledger.MembershipRecord;
+import ha.membership.ledger.Meta.NodeIncarnation;
 import ha.membership.ledger.Survivor;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -17,9 +18,9 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * The quorum rules of two servers and a witness after one server has fenced the other. The log
- * names the {@link Survivor}, which then has quorum alone, while its peer has none without it.
- * {@code Survivor.tla} shows why each rule is needed.
+ * The quorum rules of two servers and a witness after one server has fenced the other, or seen it
+ * shut down. The log names the {@link Survivor}, which then has quorum alone, while its peer has
+ * none without it. {@code Survivor.tla} shows why each rule is needed.
  */
 final class SurvivorQuorum {
   /** The peer may be powered on again, so an unused confirmation must not stay valid. */
@@ -35,6 +36,9 @@ final class SurvivorQuorum {
 
   private Optional<ForcedQuorum> forced = Optional.empty();
 
+  /** The last daemon that left with its resources running, as it does for an upgrade. */
+  private Optional<NodeIncarnation> restarting = Optional.empty();
+
   private record ForcedQuorum(AgreementEvent.LeadAloneOrdered order, MonoTime at, Term atLeast) {}
 
   SurvivorQuorum(AgreementState state) {
@@ -49,6 +53,11 @@ final class SurvivorQuorum {
     return state.settings.lastMan() && membership.format() >= Build.SINGLE_FAILURES;
   }
 
+  /** Whether this node can become the survivor at all. */
+  boolean isPossible() {
+    return peer().isPresent() && isEnabled(state.log.tailMembership());
+  }
+
   /** The latest record, if it names any incarnation of this node. */
   private Optional<Survivor> own() {
     return state.log.tailMembership().survivor().filter(s -> s.node().equals(state.self));
@@ -56,12 +65,16 @@ final class SurvivorQuorum {
 
   /** Whether this node needs no other vote. A pending change of the record suspends that right. */
   boolean mayBeAlone() {
-    return own()
-        .filter(_ -> state.settings.lastMan())
-        .filter(s ->
-            forced.isPresent()
-                || (s.incarnation().equals(state.incarnation) && state.log.survivors().size() == 1))
-        .isPresent();
+    boolean recorded =
+        own().filter(s -> s.incarnation().equals(state.incarnation)).isPresent()
+            && state.log.survivors().size() == 1;
+    return state.settings.lastMan() && (recorded || isForcedAlone());
+  }
+
+  /** A witness that is online may have newer entries, so it must take part. */
+  private boolean isForcedAlone() {
+    return forced.isPresent()
+        && (own().isPresent() || state.others().stream().noneMatch(state.detector::isHeard));
   }
 
   /** Whether a node outside {@code present} may be running alone. Pending entries count too. */
@@ -74,17 +87,18 @@ final class SurvivorQuorum {
     return false;
   }
 
-  /** Why these nodes have no quorum, if an administrator could force it. */
+  /** Why these nodes have no quorum, if a survivor record is the reason. */
   Optional<WaitReason> waitsFor(Set<NodeName> present) {
-    boolean forceable =
+    boolean byRecord =
         present.size() > 1 ? isMissingFrom(present) : own().isPresent() && state.settings.lastMan();
-    return peer().filter(_ -> forceable).map(peer -> new WaitReason.PeerUnseen(peer, false));
+    return peer().filter(_ -> byRecord).map(peer -> new WaitReason.PeerUnseen(peer, false));
   }
 
   /** Forces quorum on the word that the peer is off. Returns false if that does not apply. */
   boolean force(AgreementEvent.LeadAloneOrdered order) {
-    if (peer().isEmpty()
-        || !(state.election.waitReason().orElse(null) instanceof WaitReason.PeerUnseen)) {
+    WaitReason reason = state.election.waitReason().orElse(null);
+    boolean alone = reason instanceof WaitReason.MajorityMissing && isPossible();
+    if (peer().isEmpty() || !(alone || reason instanceof WaitReason.PeerUnseen)) {
       return false;
     }
     forced =
@@ -124,6 +138,34 @@ final class SurvivorQuorum {
     }
   }
 
+  /**
+   * The entry that precedes a server's clean shutdown. The leaving server stores it, so it does not
+   * outvote the survivor later, even with a witness that has missed the entry.
+   */
+  Optional<LedgerEntry> beforeShutdownOf(
+      NodeName leaving, Incarnation ending, Map<NodeName, Incarnation> staying) {
+    // The next daemon needs the witness's vote for the running VMs if the other server fails.
+    if (staying.size() > 1
+        && restarting.equals(Optional.of(new NodeIncarnation(leaving, ending)))) {
+      return Optional.empty();
+    }
+
+    return state
+        .electorate()
+        .otherBesideWitness(leaving)
+        .filter(_ -> isEnabled(state.log.committedMembership()))
+        .flatMap(node ->
+            Optional.ofNullable(staying.get(node))
+                .map(incarnation ->
+                    new LedgerEntry.SurvivorRecorded(state.wall, node, incarnation, leaving)));
+  }
+
+  void keepsResources(LedgerEntry.NodeKeeps entry) {
+    restarting =
+        Optional.of(new NodeIncarnation(entry.node(), entry.incarnation()))
+            .filter(_ -> !entry.resources().isEmpty());
+  }
+
   private LedgerEntry record(NodeName peer) {
     return new LedgerEntry.SurvivorRecorded(state.wall, state.self, state.incarnation, peer);
   }
@@ -155,7 +197,9 @@ final class SurvivorQuorum {
         entries.add(
             new LedgerEntry.NodeWatched(state.wall, peer, log.newest(peer), Optional.empty()));
       }
-    } else if (isEnabled(log) && own().filter(s -> !s.lastsWith(members)).isPresent()) {
+    } else if (isEnabled(log)
+        && (own().filter(s -> !s.lastsWith(members)).isPresent()
+            || (forced.isPresent() && members.size() == 1))) {
       entries.add(record(peer));
     }
     return entries;

@@ -47,6 +47,7 @@ final class TakeoverRight {
   private MonoTime nextVolumeCheck;
   private MonoTime nextPowerCheck;
   private boolean expiryLogged;
+  private boolean checkingPower;
   private boolean powerOnRequested;
 
   /** The peer is powered on only once, because an administrator may power it off again. */
@@ -101,8 +102,8 @@ final class TakeoverRight {
     return expiry().filter(end -> !state.now.before(end)).isPresent();
   }
 
-  boolean allowsPowerOff() {
-    return expiry().map(end -> state.now.plus(LAST_POWER_OFF).before(end)).orElse(true);
+  boolean allowsPowerOffAt(MonoTime time) {
+    return expiry().map(end -> time.plus(LAST_POWER_OFF).before(end)).orElse(true);
   }
 
   /** When the peer's right has certainly expired; empty if this node cannot write alone. */
@@ -133,6 +134,7 @@ final class TakeoverRight {
     }
     if (!poweredOn && !state.now.before(nextPowerCheck) && !state.detector.isBeingFenced(peer)) {
       nextPowerCheck = state.now.plus(POWER_CHECK);
+      checkingPower = true;
       state.out.add(new AgreementEffect.CheckPeerPower(peer));
     }
   }
@@ -154,13 +156,16 @@ final class TakeoverRight {
 
   /** Only the peer can start its VMs now, so it is powered on as it would be after a fence. */
   void powerChecked(AgreementEvent.PeerPowerChecked answer) {
+    boolean asked = checkingPower && !poweredOn; // An administrator's command also reads the power.
+    checkingPower = false;
     NodeName peer = answer.node();
     Optional<NodeName> lost =
         state
             .twoNodes
             .companion()
             .filter(node -> !state.twoNodes.announcedShutdown(node, state.latestIncarnation(node)));
-    if (isExpired()
+    if (asked
+        && isExpired()
         && answer.power() == AgreementEvent.PeerPowerChecked.Power.OFF
         && lost.equals(Optional.of(peer))) {
       powerOnRequested = true;
@@ -168,6 +173,10 @@ final class TakeoverRight {
           new AgreementEffect.RestorePeer(
               peer, state.latestIncarnation(peer), state.log.pending()));
     }
+  }
+
+  void leavePeerOff() {
+    poweredOn = true;
   }
 
   void powerRestored(AgreementEvent.PowerRestored event) {

@@ -85,7 +85,8 @@ final class TermOpening {
     if (!state.configured(node)) {
       return NodeLoss.Cause.NOT_CONFIGURED;
     }
-    if (state.detector.hasBadDisk(node)) {
+    if (state.detector.hasBadDisk(node)
+        || (state.slowWitnesses.contains(node) && state.detector.alive(node))) {
       return NodeLoss.Cause.BAD_DISK;
     }
     return switch (state.detector.gone(node)) {

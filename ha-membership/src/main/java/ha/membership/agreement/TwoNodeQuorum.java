@@ -1,7 +1,5 @@
 package ha.membership.agreement;
 
-import static java.util.Objects.requireNonNull;
-
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.LastMan;
 import ha.membership.ledger.MembershipRecord;
@@ -11,7 +9,6 @@ import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
-import ha.model.Turns;
 import ha.model.ledger.LedgerEntry;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
@@ -42,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * ended         online        it is back as a new incarnation
  * </pre>
  *
- * {@link FenceRace} decides which node fences first.
+ * {@link FenceRace} decides which node fences first, and {@link FenceSchedule} when.
  */
 final class TwoNodeQuorum {
   private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
@@ -57,7 +54,7 @@ final class TwoNodeQuorum {
 
   private final AgreementState state;
   private final FenceRace race;
-  private final LastContact contact;
+  private final FenceSchedule schedule;
 
   /** The nodes that have shared an open term with this incarnation. */
   private final TreeSet<NodeName> companions = new TreeSet<>();
@@ -68,19 +65,10 @@ final class TwoNodeQuorum {
   private Duration retry = FIRST_RETRY;
   private MonoTime nextAttempt;
 
-  /** The start of the fencing turns; see {@link #lossTime}. */
-  private @Nullable MonoTime lostAt;
-
   private boolean failed;
 
   /** Only reported: why the last fence since the loss of the peer did not succeed. */
   private Optional<AgreementEvent.FenceFailed> lastFailure = Optional.empty();
-
-  /**
-   * Since the last term opened, this process was paused, or a fence was ordered or cancelled. The
-   * peer may have a power-off pending, so this node skips one round of turns.
-   */
-  private boolean skipsRound;
 
   private AgreementEvent.@Nullable LeadAloneOrdered order;
 
@@ -102,12 +90,12 @@ final class TwoNodeQuorum {
   }
 
   private record PendingFence(
-      NodeName node, Incarnation incarnation, Duration delay, boolean readsOff) {}
+      NodeName node, Incarnation incarnation, FenceSchedule.FirstTurn first) {}
 
   TwoNodeQuorum(AgreementState state) {
     this.state = state;
     this.race = new FenceRace(state);
-    this.contact = new LastContact(state);
+    this.schedule = new FenceSchedule(state);
     this.nextAttempt = state.now;
   }
 
@@ -175,7 +163,7 @@ final class TwoNodeQuorum {
     companions.addAll(members.keySet());
     companions.remove(state.self);
     order = null;
-    skipsRound = false;
+    schedule.opened();
     state.power.opened(members.keySet());
     NodeName peer = other().orElse(state.self);
     Incarnation incarnation = members.get(peer);
@@ -186,7 +174,7 @@ final class TwoNodeQuorum {
 
   /** This process was paused for longer than a lease, or the cluster has decided to fence it. */
   void skipRound() {
-    skipsRound = true;
+    schedule.skipRound();
   }
 
   /** Resets the state for a new incarnation, which has not shared a term with any node. */
@@ -230,8 +218,9 @@ final class TwoNodeQuorum {
       how += "; the running fence attempt was aborted";
     }
     // The loss could not be logged without quorum, so the history shows it at the current time.
-    if (lostAt != null && state.hasElapsed(lostAt, WORTH_TELLING)) {
-      how += "; the node had been unreachable for " + Durations.rounded(state.now.since(lostAt));
+    Duration unreachable = schedule.sinceLoss().orElse(Duration.ZERO);
+    if (unreachable.compareTo(WORTH_TELLING) >= 0) {
+      how += "; the node had been unreachable for " + Durations.rounded(unreachable);
     }
     if (byPerson) {
       state.power.vouched(node);
@@ -329,7 +318,7 @@ final class TwoNodeQuorum {
     if (state.role.isOpenWith(node, incarnation) && !race.pairedWith(incarnation)) {
       race.opened(node, incarnation);
     }
-    contact.upkeep(node);
+    schedule.upkeep(node);
     considerRecord(node, incarnation);
     considerFence(node, incarnation);
     state.takeover.upkeep(node);
@@ -390,61 +379,26 @@ final class TwoNodeQuorum {
       cancelFence(node + " is back or no longer needs to be fenced");
       return;
     }
-    if (!state.takeover.allowsPowerOff()) {
+    if (!state.takeover.allowsPowerOffAt(state.now)) {
       cancelFence("the takeover window is ending");
       return;
     }
     int rank = Math.abs(race.rank(node));
     boolean off = state.detector.gone(node) == FailureDetector.DownEvidence.POWER && !failed;
-    long turn = state.grace.turn(node, rank + (skipsRound ? Turns.RANKS : 0));
-    Duration delay = off ? Duration.ZERO : state.fenceDelay().multipliedBy(turn);
-    boolean sooner = asked != null && delay.compareTo(asked.delay) < 0;
+    FenceSchedule.FirstTurn first = schedule.firstTurn(node, rank, off);
+    boolean sooner = asked != null && schedule.isSooner(first, asked.first);
     boolean other = asked != null && !asked.incarnation.equals(incarnation);
     if ((asked == null && !state.now.before(nextAttempt)) || sooner || other) {
-      asked = new PendingFence(node, incarnation, delay, off);
+      asked = new PendingFence(node, incarnation, first);
       String reason = state.detector.lossReason(node);
-      lostAt = lostAt == null ? lossTime(node) : lostAt;
+      NodeIncarnation target = new NodeIncarnation(node, incarnation);
       state.power.fence(
-          new NodeIncarnation(node, incarnation),
+          target,
           () ->
               Optional.ofNullable(asked)
                   .filter(present -> present.incarnation.equals(incarnation))
-                  .map(present -> fenceEffect(present, rank, reason)));
+                  .map(present -> schedule.effect(target, present.first, reason)));
     }
-  }
-
-  /**
-   * The moment from which both nodes count their turns. It follows from the last exchange of
-   * heartbeats, so it is the same even if one node notices the loss late.
-   */
-  private MonoTime lossTime(NodeName node) {
-    MonoTime lost =
-        contact.with(node).map(at -> at.plus(state.settings.detection())).orElse(state.now);
-    return lost.plus(state.detectionChange.extraFenceDelay(node));
-  }
-
-  private AgreementEffect.FencePeer fenceEffect(PendingFence whom, int rank, String reason) {
-    Duration sinceLost = state.now.since(requireNonNull(lostAt));
-    Turns turns =
-        state.fencesAsInFormat4()
-            ? Turns.ofFormat4(rank, state.fenceDelay(), sinceLost)
-            : Turns.of(rank, state.fenceDelay(), sinceLost);
-    if (whom.readsOff) {
-      return new AgreementEffect.FencePeer(
-          whom.node, whom.incarnation, Duration.ZERO, turns.withGrace(), reason);
-    }
-    Duration left = whom.delay.minus(sinceLost);
-    boolean oneRound = state.takeover.view().flatMap(TakeoverView::expires).isPresent();
-    turns = oneRound ? turns.withOneRound() : turns;
-    boolean postponed =
-        left.isPositive() && whom.delay.equals(state.fenceDelay().multipliedBy(Turns.SPARE));
-    boolean mayRetry = oneRound && !skipsRound && state.grace.isSpareTurnFree(whom.node);
-    if (rank == 0 && (postponed || mayRetry)) {
-      turns = turns.withSpareTurn(); // See RestartGrace.turn.
-    }
-    boolean late = left.plus(state.settings.heartbeat()).isNegative();
-    Duration begin = late ? turns.until(Duration.ZERO) : Durations.max(left, Duration.ZERO);
-    return new AgreementEffect.FencePeer(whom.node, whom.incarnation, begin, turns, reason);
   }
 
   /** Whether a last-man record would give this node quorum in every active electorate. */
@@ -459,8 +413,7 @@ final class TwoNodeQuorum {
           new AgreementEffect.CancelFence(asked.node, state.latestIncarnation(asked.node), reason));
       asked = null;
     }
-    skipsRound |= lostAt != null;
-    lostAt = null;
+    schedule.cancel();
     failed = false;
     lastFailure = Optional.empty();
     nextAttempt = state.now;

@@ -11,7 +11,8 @@ public sealed interface WaitReason {
   String text();
 
   /** Half of the votes or more are missing. */
-  record MajorityMissing(long votes, long total, List<NodeName> missing) implements WaitReason {
+  record MajorityMissing(long votes, long total, List<NodeName> missing, boolean canBeForced)
+      implements WaitReason {
     @Override
     public String text() {
       return "no quorum: %d of %d votes are online, more than half are required; waiting for %s"
@@ -77,6 +78,14 @@ public sealed interface WaitReason {
       return failure.device().isEmpty()
           ? "; it is not fenced because " + failure.cause()
           : "; the last attempt with " + failure.device() + " failed: " + failure.cause();
+    }
+  }
+
+  /** The stored last-man record is not used, because this node seems to be unplugged. */
+  record NetworkSilent(NodeName peer) implements WaitReason {
+    @Override
+    public String text() {
+      return "waiting for the network: nothing answers, and " + peer + " may be running";
     }
   }
 

@@ -81,7 +81,7 @@ public sealed interface LedgerEntry {
     }
   }
 
-  /** This incarnation has quorum without the witness until its fenced peer rejoins. */
+  /** This incarnation has quorum without the witness until its peer rejoins. */
   record SurvivorRecorded(Instant at, NodeName node, Incarnation incarnation, NodeName peer)
       implements LedgerEntry {}
 

@@ -237,8 +237,7 @@ public final class FailurePredictor {
   private FailurePrediction witness() {
     boolean othersAreOff =
         facts.status().nodes().stream()
-            .allMatch(other ->
-                other.standing() == Standing.MEMBER || other.standing() == Standing.FENCED);
+            .allMatch(other -> other.standing() == Standing.MEMBER || isOff(other));
     OutcomeCause all = QUORUM_LOST;
     if (facts.hasQuorumWithout(node)) {
       all = UNAFFECTED;
@@ -253,14 +252,21 @@ public final class FailurePredictor {
     return result(FailedPart.WITNESS, all, all);
   }
 
-  /** Only a server that has been online since before the fence is sure to have quorum alone. */
+  /**
+   * Only a server that has been online since before its peer went off is sure to have quorum alone.
+   */
   private OutcomeCause survivor() {
     Optional<Instant> joined = facts.servers().findFirst().flatMap(NodeStatus::since);
-    boolean sawFence =
+    boolean sawPeerGo =
         facts.status().nodes().stream()
-            .filter(other -> other.standing() == Standing.FENCED)
+            .filter(FailurePredictor::isOff)
             .flatMap(other -> other.since().stream())
-            .anyMatch(fenced -> joined.filter(fenced::isAfter).isPresent());
-    return sawFence ? UNAFFECTED : SURVIVOR_RESTARTED;
+            .anyMatch(off -> joined.filter(off::isAfter).isPresent());
+    return sawPeerGo ? UNAFFECTED : SURVIVOR_RESTARTED;
+  }
+
+  private static boolean isOff(NodeStatus node) {
+    return node.standing() == Standing.FENCED
+        || (node.standing() == Standing.LEFT && node.keeps().isEmpty());
   }
 }

@@ -106,6 +106,10 @@ public final class MachinePower {
         && !has(Fault.SLOW);
   }
 
+  boolean isCutFrom(Machine host) {
+    return cutFrom.contains(host.index());
+  }
+
   private boolean has(Fault fault) {
     return faults.getOrDefault(fault, 0L) > world.timeline().nowNanos();
   }

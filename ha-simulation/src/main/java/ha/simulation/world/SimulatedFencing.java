@@ -143,7 +143,16 @@ final class SimulatedFencing {
     readSustained(
         asked.node(),
         FencerSettings.DEFAULT.sustained(),
-        power -> tell(new AgreementEvent.PeerPowerChecked(asked.node(), power)));
+        power ->
+            tell(
+                new AgreementEvent.PeerPowerChecked(
+                    asked.node(),
+                    power == Power.UNKNOWN && isUnplugged() ? Power.NO_NETWORK : power)));
+  }
+
+  /** The gateway is on the network of the BMCs. */
+  private boolean isUnplugged() {
+    return world.machines().stream().allMatch(host -> host.bmc().isCutFrom(daemon.machine()));
   }
 
   private void tell(AgreementEvent event) {

@@ -21,6 +21,7 @@ import ha.model.Phrases;
 import ha.model.message.Fix;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -82,6 +83,11 @@ public record QuorumCommands(Context context) {
             "Nodes that you have verified to be powered off. Must include every missing node.")
     private List<NodeName> off = new ArrayList<>();
 
+    @Option(
+        names = "--ignore-power-state",
+        description = "Continue even if the node's fence device reports that it is powered on.")
+    private boolean ignorePowerState;
+
     @Override
     public Integer call() {
       RequestRunner runner = new RequestRunner(context, options);
@@ -120,10 +126,17 @@ public record QuorumCommands(Context context) {
               "If "
                   + names
                   + " is still running, both nodes will write to the same disks and data will be"
-                  + " lost."),
+                  + " lost.",
+              "Later, boot "
+                  + names
+                  + " only while "
+                  + status.answeredBy()
+                  + " is running and all cables are connected. Otherwise it may start its old"
+                  + " data."),
           "Are you sure that " + names + " is powered off?");
       return runner.carryOut(
-          new Order.LeadAloneOrder(vouched, reason),
+          new Order.LeadAloneOrder(
+              vouched, reason, Optional.of(true).filter(_ -> ignorePowerState)),
           after ->
               new Verdict(
                   after.quorum().held(),

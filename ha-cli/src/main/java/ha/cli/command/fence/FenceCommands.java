@@ -138,6 +138,11 @@ public record FenceCommands(Context context) {
             "Take over even if the node may have written to its volumes after the takeover window.")
     private boolean acceptDataLoss;
 
+    @Option(
+        names = "--ignore-power-state",
+        description = "Continue even if the node's fence device reports that it is powered on.")
+    private boolean ignorePowerState;
+
     @Override
     public Integer call() throws InterruptedException {
       RequestRunner runner = new RequestRunner(context, options);
@@ -162,7 +167,11 @@ public record FenceCommands(Context context) {
       runner.confirm(consequences, "Is " + node + " definitely powered off?");
       Optional<Boolean> accepts = Optional.of(true).filter(_ -> acceptDataLoss);
       OrderAccepted accepted =
-          runner.session().order(new Order.FenceConfirmOrder(node, reason, accepts));
+          runner
+              .session()
+              .order(
+                  new Order.FenceConfirmOrder(
+                      node, reason, accepts, Optional.of(true).filter(_ -> ignorePowerState)));
       String off = node + " is confirmed off";
       if (options.waits()) {
         ClusterStatus status = onceLed(runner.session());
@@ -246,17 +255,31 @@ public record FenceCommands(Context context) {
     public Integer call() {
       RequestRunner runner = new RequestRunner(context, options);
       String reason = runner.requiredReason("fencing kills all resources on " + node);
-      Incarnation incarnation =
-          runner
-              .session()
-              .status()
-              .node(node)
-              .map(NodeStatus::incarnation)
-              .orElse(Incarnation.UNKNOWN);
-      return runner.runDisruptive(
-          new Order.FenceOrder(node, off ? FenceMode.OFF : FenceMode.REBOOT, reason),
-          "Fence " + node + " now?",
-          Verdict.fenced(node, incarnation));
+      ClusterStatus status = runner.session().status();
+      Order order = new Order.FenceOrder(node, off ? FenceMode.OFF : FenceMode.REBOOT, reason);
+      Verdict.Test fenced =
+          Verdict.fenced(
+              node, status.node(node).map(NodeStatus::incarnation).orElse(Incarnation.UNKNOWN));
+      return status.leader().isEmpty()
+              && status.nodes().size() == 2
+              && (options.yes() || runner.canAsk())
+          ? withoutLeader(runner, order, fenced)
+          : runner.runDisruptive(order, "Fence " + node + " now?", fenced);
+    }
+
+    /** There is no preview, and the daemon answers when the node is off. */
+    private int withoutLeader(RequestRunner runner, Order order, Verdict.Test fenced) {
+      runner.confirm(
+          List.of(node + " is unreachable, but may still be running its resources."),
+          "Fence " + node + " now?");
+      OrderAccepted accepted = runner.session().order(order);
+      if (runner.session().status().leader().isPresent()) {
+        // A leader that was elected meanwhile may only have recorded the request.
+        return runner.follow(accepted.cursor(), accepted.text(), fenced);
+      }
+      return runner.finish(
+          new RequestOutcome(true, false, accepted.text(), accepted.cursor(), List.of()),
+          Duration.ZERO);
     }
   }
 }

@@ -6,33 +6,71 @@ import ha.api.Order;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.TakeoverStatus;
+import ha.daemon.api.replica.PeerFencing;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.QuorumProblems;
 import ha.daemon.api.view.TakeoverProblems;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.CallResult;
+import ha.membership.agreement.Build;
 import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.definition.DeviceTrait;
 import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import ha.model.plan.PlannedAction.FenceMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The requests that work without a leader: confirming that a node is off, forcing quorum, and
- * shutting down.
+ * The requests that work without a leader: fencing the peer, confirming that a node is off, forcing
+ * quorum, and shutting down.
  */
 public record LeaderlessRequests(ApiView situation, String author) {
+
+  /** In other states, the power-off could validate an old last-man record, and start old data. */
+  private static final List<Class<? extends ProblemKind>> FENCEABLE =
+      List.of(
+          QuorumProblems.WaitingForPeer.class,
+          QuorumProblems.FencingPeer.class,
+          QuorumProblems.FencingFailed.class,
+          QuorumProblems.DaemonRestarting.class,
+          TakeoverProblems.TakeoverExpired.class,
+          TakeoverProblems.ContinuingAlone.class);
 
   public CallResult take(Order order) throws Refusal {
     return switch (order) {
       case Order.FenceConfirmOrder o -> confirm(o);
       case Order.LeadAloneOrder o -> leadAlone(o);
+      case Order.FenceOrder o
+          when canFence(o.node(), situation)
+              && !o.test().orElse(false)
+              && o.mode() != FenceMode.ON ->
+          new CallResult.NeedsFence(
+              o.node(), o.mode(), "requested by " + author + ": " + o.reason());
       case Order.ShutdownOrder o -> new ShutdownHandler(situation, o, author).thisNode();
       case Order ignored -> throw situation.noLeader();
     };
+  }
+
+  /** A self-fencing device proves nothing about a peer that may have quorum. */
+  public static boolean canFence(NodeName node, ApiView view) {
+    return view.quorum()
+            .waiting()
+            .filter(waiting -> waiting.nodes().contains(node))
+            .flatMap(Waiting::problem)
+            .filter(problem -> FENCEABLE.stream().anyMatch(problem::is))
+            .isPresent()
+        && new PeerFencing(view.definitions(), view.record(), view.at()).refusal().isEmpty()
+        && view.definitions()
+            .filter(d ->
+                d.fenceDevices().values().stream()
+                    .noneMatch(device -> device.has(DeviceTrait.SELF_FENCING)))
+            .flatMap(d -> Electorate.of(d).otherOfTwo(view.self()))
+            .equals(Optional.of(node));
   }
 
   /** Only the survivor of two voters can record a confirmation, by the term that it then opens. */
@@ -47,9 +85,11 @@ public record LeaderlessRequests(ApiView situation, String author) {
           RequestError.NO_LEADER,
           "the cluster has no quorum, so it cannot record that %s is powered off, and it may power that node on later"
               .formatted(node),
-          Fix.advice(
-              "restore the quorum and repeat the command; until then, disconnect %s from power so that it stays off"
-                  .formatted(node)));
+          canBecomeSurvivor()
+              ? QuorumProblems.forceQuorum(node)
+              : Fix.advice(
+                  "restore the quorum and repeat the command; until then, disconnect %s from power so that it stays off"
+                      .formatted(node)));
     }
     Optional<String> loss = situation.quorum().takeover().flatMap(TakeoverStatus::possibleLoss);
     if (loss.isPresent() && !order.acceptDataLoss().orElse(false)) {
@@ -64,15 +104,17 @@ public record LeaderlessRequests(ApiView situation, String author) {
   }
 
   private CallResult leadAlone(Order.LeadAloneOrder order) throws Refusal {
-    // Quorum can be forced only with two voters, or if a survivor record decides it.
+
     Optional<Electorate> electorate = situation.definitions().map(Electorate::of);
     if (electorate.isPresent()
         && electorate.get().otherOfTwo(situation.self()).isEmpty()
-        && !waitsForPeer()) {
+        && !waitsForPeer()
+        && !canBecomeSurvivor()) {
       throw new Refusal(
           Kind.REFUSED,
           RequestError.CANNOT_FORCE_QUORUM,
-          "quorum can be forced only with two voting nodes, but the voters are "
+          "quorum can be forced only with two voting nodes, or two servers and a witness, but the"
+              + " voters are "
               + Phrases.list(electorate.get().voters()),
           Fix.advice("bring another node online"),
           Fix.advice(
@@ -141,6 +183,15 @@ public record LeaderlessRequests(ApiView situation, String author) {
           node + " is not off: " + why.get(),
           fixes.toArray(Fix[]::new));
     }
+  }
+
+  private boolean canBecomeSurvivor() {
+    return situation.format() >= Build.SINGLE_FAILURES
+        && situation
+            .definitions()
+            .filter(d -> d.cluster().lastMan())
+            .flatMap(d -> Electorate.of(d).otherBesideWitness(situation.self()))
+            .isPresent();
   }
 
   private boolean waitsForPeer() {

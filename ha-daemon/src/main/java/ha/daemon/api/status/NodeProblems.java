@@ -49,6 +49,30 @@ public interface NodeProblems {
     }
   }
 
+  /** A witness sends heartbeats, but does not store the log in time. */
+  record WitnessSlow(NodeName node) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the witness %s writes to its disk too slowly or not at all; if a server fails, the cluster may lose quorum"
+          .formatted(node);
+    }
+
+    @Override
+    public String next() {
+      return "the servers continue without it, and it rejoins when it is fast enough";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.advice("check the disk, the free space and the load of " + node));
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
+
   /** Why a node is offline, and what has become of its power. */
   enum OfflineState {
     SHUT_DOWN,
@@ -99,7 +123,8 @@ public interface NodeProblems {
               switch (state) {
                 case SHUT_DOWN -> "boot " + node + ", or start the daemon on it";
                 case UNREACHABLE -> "check the power, the network and the daemon of " + node;
-                case FENCED -> "power " + node + " on";
+                case FENCED ->
+                    "power " + node + " on, with all its cables connected, while this node runs";
                 case POWERING_ON, BOOTING, OVERDUE ->
                     "if "
                         + node

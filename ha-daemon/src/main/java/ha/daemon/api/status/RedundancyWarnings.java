@@ -206,6 +206,13 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
     boolean member = situation.reports().containsKey(name);
     boolean alive = situation.diagnosis().oneWay(name).isPresent();
     boolean witness = node.kind() == NodeDefinition.Kind.WITNESS;
+    if (!member
+        && Optional.ofNullable(situation.programs().get(name))
+            .filter(ApiView.Program::slowWitness)
+            .isPresent()) {
+      return Optional.of(
+          StatusProblem.of(Severity.WARNING, name, new NodeProblems.WitnessSlow(name)));
+    }
     // A witness is never fenced, so it stays lost.
     boolean off =
         fact.standing() == Standing.FENCED

@@ -232,6 +232,7 @@ public record StatusBuilder(ApiView situation) {
     List<StatusProblem> all = new ArrayList<>();
     Optional<StatusProblem> noQuorum = noQuorum();
     noQuorum.ifPresent(all::add);
+    situation.definitions().ifPresent(d -> all.addAll(LeaderlessProblems.of(situation, d)));
     situation.leading().flatMap(StatusBuilder::awaited).ifPresent(all::add);
     situation.leading().ifPresent(l -> l.heldBack().forEach(held -> all.add(heldBack(held))));
     List<StatusProblem> failedFences = failedFences();

@@ -105,8 +105,9 @@ public record ApiView(
    *
    * @param version empty if the daemon is too old to report it
    * @param incompatibility why it cannot work with this one; empty if it can
+   * @param slowWitness whether it is a witness that does not store the log in time
    */
-  public record Program(String version, Optional<String> incompatibility) {}
+  public record Program(String version, Optional<String> incompatibility, boolean slowWitness) {}
 
   /** On the leader, the reports of all members. On other nodes, only the local report. */
   public SortedMap<NodeName, NodeReport> reports() {

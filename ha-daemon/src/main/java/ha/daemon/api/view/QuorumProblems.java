@@ -2,6 +2,7 @@ package ha.daemon.api.view;
 
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.ResourceId;
 import ha.model.message.Fix;
 import ha.model.message.ProblemKind;
 import ha.model.plan.FencingProblems;
@@ -63,6 +64,41 @@ public interface QuorumProblems {
               poweredOn
                   ? "it is powered on"
                   : "its fence device refuses to report the power state");
+    }
+  }
+
+  /** One of two nodes ran alone before it restarted, and now reaches nothing. */
+  record WaitingForNetwork(NodeName peer) implements ProblemKind {
+    @Override
+    public String text() {
+      return "nothing on the network answers this node, so %s may be running the resources"
+          .formatted(peer);
+    }
+
+    @Override
+    public String next() {
+      return "this node starts nothing until it reaches its network";
+    }
+  }
+
+  /** A resource has failed on a node without quorum. */
+  record RestartNeedsQuorum(ResourceId resource) implements ProblemKind {
+    @Override
+    public String text() {
+      return resource + " has stopped or failed, and this node cannot restart it without quorum";
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
+
+  /** Only a leader starts backups. */
+  record BackupsNeedQuorum() implements ProblemKind {
+    @Override
+    public String text() {
+      return "this node makes no backups while it has no quorum";
     }
   }
 

@@ -443,7 +443,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     Thread.ofVirtual()
         .name("read-power")
         .start(() -> {
-          var power = present.readings().power(node, present.levels(node));
+          var power = present.readings().powerSeenFrom(self, node, present::levels);
           loop.accept(new CoreEvent.ForAgreement(new AgreementEvent.PeerPowerChecked(node, power)));
         });
   }

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -275,5 +276,21 @@ final class PowerReadings {
       found = result.cause().lasting() || result.cause() == Cause.BUSY ? Power.REFUSED : found;
     }
     return found;
+  }
+
+  /** Whether this node's own fence device, or anything else on its network, answers. Blocks. */
+  private boolean reachesNetwork(NodeName self, List<List<FenceDevice>> own) {
+    return own.isEmpty()
+        || NetworkPresence.isConnected(defined.orElseThrow(), self)
+        || ask(self, own).stream().anyMatch(check -> check.result().success());
+  }
+
+  /** Like {@link #power}, but tells a silent device from a silent network. Blocks. */
+  Power powerSeenFrom(
+      NodeName self, NodeName node, Function<NodeName, List<List<FenceDevice>>> levels) {
+    Power power = power(node, levels.apply(node));
+    return power == Power.UNKNOWN && !reachesNetwork(self, levels.apply(self))
+        ? Power.NO_NETWORK
+        : power;
   }
 }
