@@ -149,7 +149,6 @@ final class SurvivorQuorum {
         && restarting.equals(Optional.of(new NodeIncarnation(leaving, ending)))) {
       return Optional.empty();
     }
-
     return state
         .electorate()
         .otherBesideWitness(leaving)

@@ -31,10 +31,9 @@ import java.util.TreeSet;
  */
 public record LeaderlessRequests(ApiView situation, String author) {
 
-  /** In other states, the power-off could validate an old last-man record, and start old data. */
+  /** The states after the loss of the peer. A node that has just booted may have old data. */
   private static final List<Class<? extends ProblemKind>> FENCEABLE =
       List.of(
-          QuorumProblems.WaitingForPeer.class,
           QuorumProblems.FencingPeer.class,
           QuorumProblems.FencingFailed.class,
           QuorumProblems.DaemonRestarting.class,
@@ -104,7 +103,6 @@ public record LeaderlessRequests(ApiView situation, String author) {
   }
 
   private CallResult leadAlone(Order.LeadAloneOrder order) throws Refusal {
-
     Optional<Electorate> electorate = situation.definitions().map(Electorate::of);
     if (electorate.isPresent()
         && electorate.get().otherOfTwo(situation.self()).isEmpty()
