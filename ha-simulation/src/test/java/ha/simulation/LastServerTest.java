@@ -143,7 +143,8 @@ final class LastServerTest {
       Order confirm = new Order.FenceConfirmOrder(hung, "I think", Optional.of(true));
       for (Order order : List.of(confirm, new Order.LeadAloneOrder(List.of(hung), "I think"))) {
         assertThat(pair.order(pair.idle, order).body())
-            .contains("node-not-off", "hactl fence now " + hung + " --off");
+            .contains(
+                "node-not-off", "may have continued alone", "hactl fence now " + hung + " --off");
       }
       assertThat(pair.order(pair.idle, fence).succeeded()).isTrue();
       pair.pass(40);
@@ -221,7 +222,7 @@ final class LastServerTest {
               pair.order(
                       pair.idle, new Order.FenceOrder(pair.active.name(), FenceMode.OFF, "hangs"))
                   .body())
-          .contains("was fenced");
+          .contains("is confirmed off");
       pair.pass(40);
       assertThat(pair.active.isPowered()).isFalse();
     }

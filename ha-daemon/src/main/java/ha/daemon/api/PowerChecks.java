@@ -3,6 +3,7 @@ package ha.daemon.api;
 import ha.api.ApiError;
 import ha.api.Order;
 import ha.api.RequestError;
+import ha.api.TakeoverStatus;
 import ha.daemon.api.CallQueue.Queued;
 import ha.daemon.api.request.LeaderlessRequests;
 import ha.daemon.api.view.ApiView;
@@ -53,13 +54,21 @@ final class PowerChecks {
   }
 
   private static ApiError refusal(NodeName node, ApiView view) {
+    String loss =
+        view.quorum()
+            .takeover()
+            .flatMap(TakeoverStatus::possibleLoss)
+            .map(text -> "; it may have continued alone: " + text)
+            .orElse("");
     return ApiError.of(
         ApiError.Kind.REFUSED,
         RequestError.NODE_NOT_OFF,
-        node + " is not off: its fence device reports that it is powered on",
+        node + " is not off: its fence device reports that it is powered on" + loss,
+        Fix.advice(
+            "check the network and the daemon of " + node + ", whose VMs may still be running"),
         view.leading().isPresent() || LeaderlessRequests.canFence(node, view)
             ? Fix.hactl("fence", "now", node, "--off", "--reason", "REASON")
-                .after("power it off first")
+                .after("if it hangs, power it off first")
             : Fix.advice("power off " + node + " and repeat the command"),
         Fix.advice("if you are certain that the server is off, add --ignore-power-state"));
   }

@@ -30,7 +30,7 @@ final class FenceReplies {
     ApiReply reply =
         switch (event.progress()) {
           case FenceProgress.OffConfirmed _ ->
-              ApiReply.ok(new OrderAccepted(cursor, node + " was fenced"));
+              ApiReply.ok(new OrderAccepted(cursor, node + " is confirmed off"));
           case FenceProgress.Failed failed -> failure(node, failed.cause());
           case FenceProgress.Withdrawn withdrawn -> failure(node, withdrawn.why());
           case FenceProgress.OnEnded on -> failure(node, on.detail());

@@ -270,7 +270,9 @@ public record FenceCommands(Context context) {
     /** There is no preview, and the daemon answers when the node is off. */
     private int withoutLeader(RequestRunner runner, Order order, Verdict.Test fenced) {
       runner.confirm(
-          List.of(node + " is unreachable, but may still be running its resources."),
+          List.of(
+              node + " is unreachable, but may still be running its resources.",
+              "If it may have newer data, they do not fail over to this node."),
           "Fence " + node + " now?");
       OrderAccepted accepted = runner.session().order(order);
       if (runner.session().status().leader().isPresent()) {
