@@ -272,7 +272,9 @@ final class Demo {
 
   private void keepRunning(DemoCluster cluster) throws InterruptedException {
     say("");
-    say("The cluster keeps running. Try these commands in another terminal:");
+    say(
+        "The cluster keeps running. Try these commands in another terminal (in a clone, use"
+            + " bin/hactl):");
     for (NodeName node : cluster.plan().nodes()) {
       say("  hactl --socket " + cluster.directory().socket(node) + " status");
     }

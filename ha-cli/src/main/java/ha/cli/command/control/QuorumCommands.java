@@ -85,7 +85,9 @@ public record QuorumCommands(Context context) {
 
     @Option(
         names = "--ignore-power-state",
-        description = "Continue even if the node's fence device reports that it is powered on.")
+        description =
+            "Continue even if the node's fence device reports that it is powered on. If the node is"
+                + " really running, data can be destroyed.")
     private boolean ignorePowerState;
 
     @Override

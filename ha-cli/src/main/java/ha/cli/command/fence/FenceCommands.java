@@ -120,7 +120,8 @@ public record FenceCommands(Context context) {
       name = "confirm",
       description =
           "Confirm manually that a lost node is powered off, when no fence device can confirm it."
-              + " The node's resources then start on other nodes.")
+              + " The node's resources then start on other nodes. A wrong confirmation can destroy"
+              + " data. A reason is required.")
   private final class Confirm implements Callable<Integer> {
     private static final Duration TO_LEAD = Duration.ofSeconds(10);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
@@ -140,7 +141,9 @@ public record FenceCommands(Context context) {
 
     @Option(
         names = "--ignore-power-state",
-        description = "Continue even if the node's fence device reports that it is powered on.")
+        description =
+            "Continue even if the node's fence device reports that it is powered on. If the node is"
+                + " really running, data can be destroyed.")
     private boolean ignorePowerState;
 
     @Override
