@@ -19,16 +19,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.assertj.core.api.Assertions;
 import org.jspecify.annotations.Nullable;
 
 /** A small Linux system in QEMU with real DRBD and LVM, from {@code lab/drbd/build-host}. */
 final class EmulatedHost implements StorageHost, AutoCloseable {
   static final Path IMAGE = Path.of(System.getProperty("drbd.host", "/var/tmp/ha-drbd-host"));
   private static final String EXIT = "\n#EXIT ";
+
+  private static final String READY = "The host is ready.";
+
+  /** CPU time does not depend on the load of the machine. */
+  private static final Duration MAX_BOOT_CPU = Duration.ofMinutes(3);
 
   final NodeName name;
   final List<String> commands = new CopyOnWriteArrayList<>();
@@ -108,11 +115,26 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
   }
 
   void awaitBoot() {
+    Process process = Objects.requireNonNull(qemu);
+    // Requests that time out would pile up in a slow guest, so none is sent before it is ready.
+    await()
+        .atMost(Duration.ofMinutes(15))
+        .until(() ->
+            console().contains(READY)
+                || !process.isAlive()
+                || process.info().totalCpuDuration().orElse(Duration.ZERO).compareTo(MAX_BOOT_CPU)
+                    > 0);
+    assertThat(console()).as("the console of %s", name).contains(READY);
     await()
         .atMost(Duration.ofMinutes(4))
-        .until(() -> shell("true", Duration.ofSeconds(2)) instanceof CommandOutcome.Exited);
+        .until(() -> shell("true", Duration.ofMinutes(1)) instanceof CommandOutcome.Exited);
     // This stub handler replaces the cluster, and always reports that the peer is outdated.
     must("printf '#!/bin/sh\\nexit 4\\n' >" + fenceHandler() + "; chmod +x " + fenceHandler());
+  }
+
+  private String console() {
+    return Assertions.contentOf(
+        directory.resolve(name + ".log").toFile(), StandardCharsets.ISO_8859_1);
   }
 
   /** A power loss. */
