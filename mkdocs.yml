@@ -68,6 +68,7 @@ nav:
           - docs/guides/fencing/test-devices.md
           - docs/guides/fencing/takeover-window.md
           - docs/guides/fencing/witness.md
+          - docs/guides/fencing/nas.md
       - Operations:
           - docs/guides/operations/status-and-control.md
           - docs/guides/operations/services.md

@@ -101,6 +101,11 @@ public interface ClusterView {
     return false;
   }
 
+  /** Whether this is one of two servers, and has lost both its peer and the voting witness. */
+  default boolean isIsolated() {
+    return false;
+  }
+
   /** Whether the nodes have reported a split brain of the resource. Returns immediately. */
   default boolean hasSplitBrain(ResourceId resource) {
     return false;

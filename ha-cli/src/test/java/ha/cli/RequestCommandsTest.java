@@ -7,10 +7,12 @@ import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
+import ha.api.NodeAttributes;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.PlanSummary;
 import ha.api.ProgressPage;
+import ha.api.Replica;
 import ha.api.RequestError;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -20,7 +22,10 @@ import ha.model.message.Fix;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -443,5 +448,37 @@ class RequestCommandsTest extends CommandTest {
   private static String took(Run run) {
     int open = run.out().lastIndexOf('(');
     return run.out().substring(open, run.out().lastIndexOf(')') + 1);
+  }
+
+  @Test
+  void forcingQuorumExplainsTheRiskOfEachVolume() {
+    ClusterStatus status = Samples.waitingForPeer();
+    clusterIs(status);
+    String current = "role=Secondary disk=UpToDate";
+    SortedMap<String, String> replicas =
+        new TreeMap<>(
+            Map.of(
+                "drbd-web",
+                current,
+                "drbd-db",
+                Replica.asMarked(current),
+                "drbd-mail",
+                "disk=Inconsistent",
+                "drbd-files",
+                Replica.asStale(current, Replica.Staleness.NOT_MONITORED)));
+    daemon()
+        .on(
+            Endpoints.ATTRIBUTES,
+            _ -> new NodeAttributes(new TreeMap<>(Map.of(status.answeredBy(), replicas))));
+
+    Run run = run().terminal().typing("bob\nburnt down\nn\n").hactl("quorum", "force");
+
+    assertThat(run.out())
+        .contains(
+            "web: no write is known to be missing",
+            "db: the copy on this server is marked",
+            "mail: this server has no complete copy",
+            "files: everything that bob has written");
+    assertThat(orders()).isEmpty();
   }
 }

@@ -6,6 +6,7 @@ import ha.api.ClusterStatus;
 import ha.e2e.Requires.HostFeature;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -106,7 +107,7 @@ class WitnessTest {
 
   @Test
   @Requires(HostFeature.LINK_CUTS)
-  void losingLinkAndWitnessLosesQuorumWithoutFencing(TestCluster cluster) {
+  void withoutTheWitnessOneServerSurvivesAPartition(TestCluster cluster) {
     String witness = witness(cluster);
     String one = cluster.nodes().getFirst().name();
     String two = cluster.other(one, witness).name();
@@ -115,14 +116,18 @@ class WitnessTest {
       for (String node : List.of(one, two)) {
         cuts.between(node, witness);
       }
-      cluster.await(one, "two go on", s -> lost(s, witness) && s.quorum().held() && s.settled());
+      cluster.await(
+          one, "two go on", s -> lost(s, witness) && s.quorum().total() == 2 && s.settled());
+      TestCluster.letPass(Duration.ofSeconds(2)); // Both servers learn of the suspension.
       cuts.between(one, two);
 
-      cluster.await(one, "no quorum here", s -> !s.quorum().held());
-      cluster.await(two, "no quorum there", s -> !s.quorum().held());
+      TestCluster.await(
+          "one fenced the other",
+          () -> cluster.fencings(one) + cluster.fencings(two) == before + 1);
+      cluster.awaitAny("it goes on", s -> s.quorum().held() && TestCluster.webNode(s).isPresent());
       cuts.heal();
       cluster.awaitWhole();
     }
-    assertThat(cluster.fencings(one) + cluster.fencings(two)).isEqualTo(before);
+    assertThat(cluster.fencings(one) + cluster.fencings(two)).isEqualTo(before + 1);
   }
 }

@@ -12,6 +12,7 @@ final class FenceLevels {
   private final FencerSettings settings;
   private int number = 1;
   private boolean onlyRefusals = true;
+  private boolean firstPass = true;
   private Duration backOff;
 
   FenceLevels(List<List<FenceDevice>> all, FencerSettings settings) {
@@ -25,9 +26,17 @@ final class FenceLevels {
     return number;
   }
 
-  /** Such a level needs no login, so the end of a turn is enough for it. */
-  boolean isNextSelfFencing() {
-    return number < all.size() && all.get(number).stream().noneMatch(FenceDevice::readsPower);
+  /** Later passes give a slow device its time, unless the next level needs no login. */
+  boolean sharesTurn() {
+    return hasNext() && (firstPass || all.get(number).stream().noneMatch(FenceDevice::readsPower));
+  }
+
+  boolean areSeveral() {
+    return all.size() > 1;
+  }
+
+  boolean hasNext() {
+    return number < all.size();
   }
 
   List<FenceDevice> devices() {
@@ -50,6 +59,7 @@ final class FenceLevels {
     Duration pause = onlyRefusals ? settings.lastingBackOff() : backOff;
     backOff = Durations.min(backOff.multipliedBy(2), settings.lastBackOff());
     number = 1;
+    firstPass = false;
     onlyRefusals = true;
     return Optional.of(pause);
   }

@@ -191,8 +191,7 @@ final class PowerOffPhase {
         || (!polling.isSustainedOff() && isLimited())) {
       awaitPendingCommands();
     } else {
-      yieldAt =
-          timing.yieldAt(now).filter(_ -> levels.isNextSelfFencing() && !polling.isSustainedOff());
+      yieldAt = timing.yieldAt(now, levels).filter(_ -> !polling.isSustainedOff());
       call(Step.OFF, levels.devices(), levels.share(requests.deadline().since(now)));
     }
     return true;

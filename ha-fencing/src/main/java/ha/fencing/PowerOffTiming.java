@@ -55,10 +55,16 @@ final class PowerOffTiming {
     return earliest.before(graceEnd) ? earliest : requests.inTurn(earliest);
   }
 
-  /** When a silent level must leave the rest of the next turn to the following level. */
-  Optional<MonoTime> yieldAt(MonoTime now) {
-    return Optional.of(sendAt(now).plus(Turns.PROMPT))
-        .filter(at -> requests.takeTurns() && requests.inTurn(at).equals(at));
+  /** When a level that has not completed its login must leave the turn to another level. */
+  Optional<MonoTime> yieldAt(MonoTime now, FenceLevels levels) {
+    Optional<MonoTime> inTurn =
+        Optional.of(sendAt(now).plus(Turns.PROMPT))
+            .filter(at -> requests.takeTurns() && requests.inTurn(at).equals(at));
+    if (!requests.hasOneRound() || !levels.areSeveral()) {
+      return inTurn.filter(_ -> levels.sharesTurn());
+    }
+    MonoTime limit = now.plus(LOGIN);
+    return Optional.of(inTurn.filter(_ -> levels.hasNext()).map(limit::min).orElse(limit));
   }
 
   /** Whether to log in again later, because a waiting call could time out during the last turn. */

@@ -7,6 +7,7 @@ import ha.model.NodeName;
 import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
+import ha.model.definition.NfsShare;
 import ha.model.definition.NodeDefinition;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.setup.preflight.SetupCode;
@@ -15,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Adds the watchdog as the last fencing level of each server. */
+/** Adds a device that relies on the watchdog as the last fencing level of each server. */
 public final class WatchdogLevel {
   /** A crashed daemon can rejoin in this time, and a failover still takes less than a minute. */
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -27,23 +28,37 @@ public final class WatchdogLevel {
 
   /** The new configuration. Servers that already have such a level are not changed. */
   public static String addTo(String text) throws SetupFailure {
+    return addTo(text, "watchdog", DeviceTrait.WATCHDOG, "agent: watchdog");
+  }
+
+  /** The same for a fence disk in a file on a NAS. */
+  public static String addTo(String text, NfsShare share, String file) throws SetupFailure {
+    return addTo(
+        text,
+        "nas",
+        DeviceTrait.MESSAGE_DISK,
+        "agent: disk, nfs: \"%s\", device: %s".formatted(share, file));
+  }
+
+  private static String addTo(String text, String name, DeviceTrait kind, String keys)
+      throws SetupFailure {
     Definitions definitions = NodeAdmission.read(text);
-    String device = "watchdog";
+    String device = name;
     for (int n = 2; definitions.fenceDevices().containsKey(new DeviceId(device)); n++) {
-      device = "watchdog" + n;
+      device = name + n;
     }
     List<NodeName> servers =
         definitions.nodes().values().stream()
             .filter(node -> node.kind() == NodeDefinition.Kind.MEMBER)
             .map(NodeDefinition::name)
-            .filter(node -> !hasLevel(definitions, node))
+            .filter(node -> !hasLevel(definitions, node, kind))
             .toList();
     if (servers.isEmpty()) {
       return text;
     }
     Duration timeout = Durations.max(TIMEOUT, definitions.cluster().range().most().plus(ELECTION));
     String entry =
-        "{agent: watchdog, %s: %ds}".formatted(AutomaticWatchdogs.PARAMETER, timeout.toSeconds());
+        "{%s, %s: %ds}".formatted(keys, AutomaticWatchdogs.PARAMETER, timeout.toSeconds());
     String changed = YamlEdit.add(text, "fence-devices", device, entry);
     for (NodeName server : servers) {
       List<List<DeviceId>> levels = new ArrayList<>(FenceTopology.levels(definitions, server));
@@ -62,10 +77,10 @@ public final class WatchdogLevel {
     return changed;
   }
 
-  private static boolean hasLevel(Definitions definitions, NodeName node) {
+  private static boolean hasLevel(Definitions definitions, NodeName node, DeviceTrait kind) {
     return FenceTopology.levels(definitions, node).stream()
         .flatMap(List::stream)
         .flatMap(id -> Optional.ofNullable(definitions.fenceDevices().get(id)).stream())
-        .anyMatch(device -> device.has(DeviceTrait.WATCHDOG));
+        .anyMatch(device -> device.has(kind));
   }
 }

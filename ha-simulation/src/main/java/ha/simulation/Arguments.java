@@ -25,6 +25,7 @@ record Arguments(
     Variant variant,
     boolean variants,
     boolean rough,
+    boolean compare,
     int threads,
     boolean shrink,
     boolean keepGoing) {
@@ -35,6 +36,7 @@ record Arguments(
              simulate --seed SEED [--trace] [--nodes 2..32 | --witness]
                       [--volume | --vms] [--variant NAME]
              simulate --variants [--seeds N]
+             simulate --compare [--seeds N] [--from SEED] [--seed SEED [--trace]]
              simulate --rough [--seeds N] [--from SEED] [--nodes N]
       """;
 
@@ -54,6 +56,7 @@ record Arguments(
     Variant variant = Variant.SOUND;
     boolean variants = false;
     boolean rough = false;
+    boolean compare = false;
     int threads = 2;
     boolean shrink = true;
     boolean keepGoing = false;
@@ -65,6 +68,7 @@ record Arguments(
         case "--volume" -> kind = RunKind.VOLUME;
         case "--vms" -> kind = RunKind.VMS;
         case "--variants" -> variants = true;
+        case "--compare" -> compare = true;
         case "--rough" -> rough = true;
         case "--no-shrink" -> shrink = false;
         case "--keep-going" -> keepGoing = true;
@@ -81,7 +85,19 @@ record Arguments(
       throw new IllegalArgumentException("--vms cannot be combined with --witness");
     }
     return new Arguments(
-        seeds, from, one, traced, nodes, witness, kind, variant, variants, rough, threads, shrink,
+        seeds,
+        from,
+        one,
+        traced,
+        nodes,
+        witness,
+        kind,
+        variant,
+        variants,
+        rough,
+        compare,
+        threads,
+        shrink && !compare,
         keepGoing);
   }
 
@@ -90,6 +106,7 @@ record Arguments(
     return "simulate --seed "
         + seed
         + " --trace"
+        + (compare ? " --compare" : "")
         + (witness ? " --witness" : "")
         + (kind == RunKind.SERVICES ? "" : " --" + Spelling.of(kind))
         + (nodes > 0 ? " --nodes " + nodes : "")

@@ -60,6 +60,12 @@ final class Campaign {
         kind(arguments, variant));
   }
 
+  private static Run play(Arguments arguments, Simulation.Order order) {
+    return arguments.compare()
+        ? new PairComparison(order.seed(), order.variant(), order.traced()).run()
+        : new Simulation(order).run();
+  }
+
   private static RunKind kind(Arguments arguments, Variant variant) {
     if (variant.weaknesses().stream().anyMatch(Weakness::needsVms)) {
       return RunKind.VMS;
@@ -72,7 +78,7 @@ final class Campaign {
   private int one(Arguments arguments) {
     Simulation.Order order =
         order(arguments, arguments.variant(), arguments.one().orElseThrow(), arguments.traced());
-    Run run = new Simulation(order).run();
+    Run run = play(arguments, order);
     if (run.violation().isPresent() && arguments.shrink()) {
       run = new Simulation(order.with(shrunk(arguments, run))).run();
     }
@@ -149,7 +155,7 @@ final class Campaign {
         () -> {
           long seed = next.getAndIncrement();
           while (seed < arguments.from() + arguments.seeds() && going.get()) {
-            Run run = new Simulation(order(arguments, variant, seed, false)).run();
+            Run run = play(arguments, order(arguments, variant, seed, false));
             synchronized (going) {
               if (!goesOn.test(run)) {
                 going.set(false);

@@ -1,11 +1,10 @@
 package ha.simulation;
+import ha.membership.agreement.WaitReason;
 
 import ha.daemon.controller.state.LeaderView;
 import ha.membership.agreement.Build;
-import ha.membership.ledger.Electorate;
 import ha.model.ledger.Position;
 import ha.model.plan.Plan;
-import ha.model.snapshot.Standing;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.cluster.ConfigEditor.Change;
@@ -291,24 +290,20 @@ final class Simulation {
           LIVENESS,
           "all but a dead node was repaired",
           tidying(() ->
-              hasMajority() && !isSurvivorDead()
+              hasMajority() && !isPlainPair()
                   ? health.whyNotRunning(Set.of())
                   : Optional.empty()));
     }
   }
 
   /**
-   * After a fence or a shutdown, a server and the witness must wait for the other server, which may
-   * have committed entries alone (S4). The manual states this limit.
-   */
-  private boolean isSurvivorDead() {
-    Electorate electorate = Electorate.of(world.blueprint().definitions());
-    return world.machines().stream()
-        .filter(Machine::isBroken)
-        .flatMap(dead -> electorate.otherBesideWitness(dead.name()).stream())
-        .map(peer -> oracle.committed().node(peer).standing())
-        .anyMatch(standing -> standing == Standing.FENCED || standing == Standing.LEFT);
-  }
+ * With a suspended witness, a server that has restarted must wait for the other server, which may
+ * have committed entries alone (S4). The manual states this limit.
+ */
+private boolean isPlainPair() {
+return !world.blueprint().definitions().witnesses().isEmpty() && health.hosts().stream().flatMap(host -> host.daemon().stream()).map(daemon -> daemon.core().agreement())
+.anyMatch(agreement -> !agreement.allowsSelfFencing() && agreement.view().waitReason().orElse(null) instanceof WaitReason.PeerUnseen);
+}
 
   private boolean hasMajority() {
     return operators.isMajority(

@@ -6,14 +6,16 @@ import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.api.ReplicaProblems;
 import ha.daemon.api.status.NodeProblems;
 import ha.daemon.api.view.QuorumProblems;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.json.Json;
 import ha.model.plan.PlannedAction.FenceMode;
-import ha.simulation.ServerPair.AddedDevice;
+import ha.simulation.cluster.VolumeWorkload;
 import ha.simulation.world.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +75,6 @@ final class LastServerTest {
   void theOwnerCanStartTheLastServerWithoutTheWitness() {
     try (var pair = new ServerPair(AddedDevice.WITNESS, 1)) {
       pair.witness().breakDown();
-      pair.pass(10);
       pair.loseMains(pair.idle);
       pair.pass(60);
       assertThat(pair.problems(pair.active))
@@ -180,7 +181,7 @@ final class LastServerTest {
   }
 
   @Test
-  void aServerWithoutQuorumReportsItsCrashedVmAndItsMissingBackups() {
+  void aServerWithoutQuorumRestartsItsCrashedVmAndReportsWhatItCannotDo() {
     try (var pair = new ServerPair(AddedDevice.NONE, 1)) {
       String yaml =
           pair.call(pair.active, Endpoints.CONFIG, "").read(Endpoints.CONFIG.answer()).yaml()
@@ -194,8 +195,14 @@ final class LastServerTest {
       assertThat(pair.problems(pair.active))
           .anyMatch(p -> p.is(QuorumProblems.BackupsNeedQuorum.class))
           .noneMatch(p -> p.is(QuorumProblems.RestartNeedsQuorum.class));
+      for (int crash = 0; crash < 3; crash++) {
+        pair.active.kill("web");
+        pair.pass(25);
+        assertThat(pair.writers()).containsExactly(pair.active);
+      }
       pair.active.kill("web");
-      pair.pass(15);
+      pair.pass(25);
+      assertThat(pair.writers()).as("a crash loop").isEmpty();
       assertThat(pair.problems(pair.active))
           .anyMatch(p -> p.is(QuorumProblems.RestartNeedsQuorum.class));
     }
@@ -251,6 +258,56 @@ final class LastServerTest {
                   .succeeded())
           .isFalse();
       assertThat(pair.writers()).containsExactly(other);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aServerWithoutQuorumStartsItsVmAfterARestartOfTheDaemonButNotAfterAReboot(boolean reboot) {
+    try (var pair = new ServerPair(AddedDevice.NONE, 1)) {
+      pair.loseMains(pair.idle);
+      pair.pass(55);
+      pair.active.unwant();
+      pair.pass(40);
+      assertThat(pair.active.daemon()).isEmpty();
+      if (reboot) {
+        pair.active.powerOff("rebooted");
+      }
+      pair.boot(pair.active);
+      pair.pass(50);
+      assertThat(pair.writers()).hasSize(reboot ? 0 : 1);
+      pair.boot(pair.idle);
+      pair.awaitHealth();
+    }
+  }
+
+  @Test
+  void aVmThatFreezesDuringItsMigrationIsReported() {
+    try (var pair = new ServerPair(AddedDevice.NONE, 1)) {
+      pair.send(
+          pair.active,
+          new Order.MigrateOrder(
+              new ResourceId("web"), Optional.of(pair.idle.name()), Optional.empty(), ""));
+      while (!pair.replica(pair.idle).isPrimary()) {
+        pair.pacer.advance(Duration.ofMillis(5));
+      }
+      pair.loseMains(pair.idle);
+      pair.pass(60);
+      assertThat(pair.problems(pair.active))
+          .anyMatch(p -> p.is(ReplicaProblems.WritesFrozen.class));
+    }
+  }
+
+  @Test
+  void aLongGracePeriodEndsInTimeForATakeover() {
+    try (var pair =
+        new ServerPair(AddedDevice.NONE, 1, ", restart-grace: 60s", VolumeWorkload.VM)) {
+      pair.active.killDaemon(FOREVER);
+      pair.pass(12);
+      pair.assertNeverStopped();
+      pair.pass(40);
+      assertThat(pair.stopped).isTrue();
+      assertThat(pair.writers()).hasSize(1);
     }
   }
 }

@@ -11,119 +11,37 @@ import ha.api.StatusProblem;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.json.Json;
-import ha.simulation.cluster.Blueprint;
-import ha.simulation.cluster.Hardware;
 import ha.simulation.cluster.VolumeWorkload;
-import ha.simulation.fault.Operators;
-import ha.simulation.oracle.Oracle;
-import ha.simulation.time.Dice;
+import ha.simulation.drbd.ModelReplica;
 import ha.simulation.world.Machine;
-import ha.simulation.world.MachinePower;
-import ha.simulation.world.ReplicaServer;
-import ha.simulation.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
-/** Two simulated servers with one VM on DRBD and the default timeouts, as its guest sees them. */
-final class ServerPair implements AutoCloseable {
-  private static final String YAML =
-      """
-      cluster: {name: simulated, takeover-window: 45s}
-      nodes:
-        alice: {links: [10.0.0.1, 10.0.1.1], fence: [[alice-bmc]%1$s]}
-        bob: {links: [10.0.0.2, 10.0.1.2], fence: [[bob-bmc]%1$s]}
-        %2$s
-      fence-devices:
-        alice-bmc: {agent: ipmi, address: 10.0.9.1, user: ha, password-file: secrets/bmc}
-        bob-bmc: {agent: ipmi, address: 10.0.9.2, user: ha, password-file: secrets/bmc}
-        %3$s
-      resources: {}
-      """;
+/** Adds the assertions for scripted tests. */
+final class ServerPair extends TwoServers {
 
-  enum AddedDevice {
-    NONE,
-    WITNESS,
-    FENCE_DISK
-  }
-
-  final World world;
   final Machine active;
   final Machine idle;
-  private final Pacer pacer;
-  private boolean stopped;
 
   ServerPair(AddedDevice added, long seed) {
-    String yaml =
-        switch (added) {
-          case NONE -> YAML.formatted("", "", "");
-          case WITNESS ->
-              YAML.formatted(
-                  ", [watchdog]",
-                  "carol: {links: [10.0.0.3], kind: witness}",
-                  "watchdog: {agent: watchdog, auto-timeout: 15s}");
-          case FENCE_DISK ->
-              YAML.formatted(", [slots]", "", "slots: {agent: disk, device: /dev/shared}");
-        };
-    Hardware hardware =
-        new Hardware(
-            Duration.ofSeconds(2),
-            added == AddedDevice.NONE ? Optional.empty() : Optional.of(Duration.ofSeconds(15)),
-            false);
-    List<VolumeWorkload> vm = List.of(VolumeWorkload.VM);
-    Blueprint blueprint = VolumeWorkload.emptied(Blueprint.of(yaml, List.of(), hardware), vm);
-    Dice dice = new Dice(seed);
-    List<Oracle> oracle = new ArrayList<>();
-    world =
-        new World(
-            new World.Setup(blueprint, Set.of(), Set.of(), Boolean.getBoolean("trace")),
-            dice.split(),
-            made -> {
-              oracle.add(new Oracle(made));
-              return oracle.getFirst();
-            });
-    pacer = new Pacer(world.timeline(), oracle.getFirst().verdict());
-    world.speedUpJobs();
-    world.machines().forEach(Machine::powerOn);
-    awaitHealth();
-    pacer.advance(Duration.ofSeconds(3));
-    new VolumeRun(world, pacer, new Operators(world, dice.split()), vm, dice.split()).create();
-    pass(5);
-    active = writers().getFirst();
-    idle = world.machine(1 - active.index());
+    this(added, seed, "", VolumeWorkload.VM);
   }
 
-  Machine witness() {
-    return world.machine(2);
+  ServerPair(AddedDevice added, long seed, String options, VolumeWorkload... vms) {
+    super(added, options, List.of(vms), seed, Variant.SOUND, Boolean.getBoolean("trace"));
+    active = writers().getFirst();
+    idle = peerOf(active);
   }
 
   void awaitHealth() {
     assertThat(pacer.await(Duration.ofMinutes(4), new ServiceCheck(world)::whyNotWell)).isEmpty();
   }
 
+  @Override
   void pass(double seconds) {
-    for (int tenths = 0; tenths < seconds * 10; tenths++) {
-      pacer.advance(Duration.ofMillis(100));
-      stopped |= copies().findAny().isEmpty();
-    }
-    assertThat(pacer.verdict().violation())
-        .as(() -> String.join("\n", world.trace().lines()))
-        .isEmpty();
-  }
-
-  private Stream<ReplicaServer> copies() {
-    return world.volumes().getFirst().servers().stream().filter(ReplicaServer::isOpen);
-  }
-
-  /** The servers on which the guest can write now. */
-  List<Machine> writers() {
-    return copies()
-        .filter(copy -> copy.isRunning() && copy.replica().read().isPresent())
-        .map(ReplicaServer::machine)
-        .toList();
+    super.pass(seconds);
+    assertThat(pacer.verdict().violation()).isEmpty();
   }
 
   void assertNeverStopped() {
@@ -131,31 +49,8 @@ final class ServerPair implements AutoCloseable {
     assertThat(writers()).hasSize(1);
   }
 
-  void loseMains(Machine server) {
-    server.breakDown();
-    server.bmc().fail(MachinePower.Fault.DEAD, Long.MAX_VALUE);
-  }
-
   void shutDown(Machine server) {
-    server.unwant();
-    assertThat(pacer.await(Duration.ofMinutes(5), () -> server.daemon().map(_ -> "still running")))
-        .isEmpty();
-    server.powerOff("shut down");
-  }
-
-  void boot(Machine server) {
-    server.repair();
-    server.want();
-    server.powerOn();
-  }
-
-  void cut(Machine one, Machine other) {
-    world.network().cut(one, other);
-    world.network().cut(other, one);
-  }
-
-  void reachBmcs(Machine server, boolean reaches) {
-    world.machines().forEach(other -> other.bmc().cut(server, !reaches));
+    assertThat(tryShutDown(server)).isTrue();
   }
 
   ApiReply order(Machine at, Order order) {
@@ -189,6 +84,11 @@ final class ServerPair implements AutoCloseable {
 
   @Override
   public void close() {
-    world.close();
+    world.trace().lines().forEach(System.out::println);
+    super.close();
+  }
+
+  ModelReplica replica(Machine server) {
+    return world.volumes().getFirst().servers().get(server.index()).replica();
   }
 }

@@ -155,8 +155,10 @@ final class SurvivorTest {
 
     run.dead.powerOn();
     run.assertRunsOn(run.survivor);
+    run.witness.powerOn();
+    run.assertRunsOn(run.survivor);
     run.isolateSurvivor();
-    run.assertRunsOn();
+    run.assertRunsOn(run.dead);
   }
 
   @Test
@@ -209,7 +211,7 @@ final class SurvivorTest {
   }
 
   @Test
-  void aRebootedSurvivorNeedsTheWitnessOnceOrAnAdministrator() {
+  void aRebootedSurvivorWaitsOnlyForAWitnessThatItHasNotSeenFail() {
     var run = new AfterPowerLoss();
     run.survivor.powerOff("rebooted");
     run.survivor.powerOn();
@@ -219,8 +221,32 @@ final class SurvivorTest {
 
     run.survivor.powerOff("rebooted");
     run.survivor.powerOn();
+    run.assertRunsOn(run.survivor);
+    run.witness.powerOn();
+    run.assertRunsOn(run.survivor);
+    run.witness.powerOff("lost");
+    run.survivor.powerOff("rebooted");
+    run.survivor.powerOn();
     run.assertRunsOn();
     run.force(run.survivor, run.dead);
     run.assertRunsOn(run.survivor);
+  }
+
+  @Test
+  void theWitnessDoesNotOverruleABmcThatReadsOn() {
+    var run = new AfterPowerLoss();
+    run.survivor.powerOff("lost");
+    run.witness.powerOff("lost");
+    run.dead.powerOn();
+    run.assertRunsOn();
+    run.force(run.dead, run.survivor);
+    run.assertRunsOn(run.dead);
+    run.dead.bmc().heal();
+    for (Machine other : List.of(run.survivor, run.witness)) {
+      run.cluster.world.network().cut(run.dead, other);
+      run.cluster.world.network().cut(other, run.dead);
+      other.powerOn();
+    }
+    run.assertRunsOn(run.dead);
   }
 }

@@ -51,6 +51,16 @@ final class DisconnectedPrimary {
       resumeAfterHandler(call, drbd, alone);
       return;
     }
+    if (held
+        && !peers.areKnown()
+        && state.isUpToDate()
+        && !state.isGivenUp()
+        && cluster.record().volume(new ResourceId(call.resource().base())).isPresent()
+        && cluster.isIsolated()) {
+      // No write can then bypass the local disk, so the replica stays usable after a watchdog
+      // reset.
+      drbd.adminBriefly(DrbdAction.DISCONNECT);
+    }
     SortedSet<NodeName> away = peers.away(state);
     if (!peers.areKnown() || (!held && (away.isEmpty() || peers.configuration().asksCluster()))) {
       return;

@@ -138,7 +138,10 @@ public final class DrbdAgent implements ResourceAgent {
       if (!disk.busy()) {
         marks.outdateDisk(state, peers);
       }
-      reconnection.attempt(call, drbd, state);
+      // An isolated Primary stays disconnected until there is a leader; see DisconnectedPrimary.
+      if (peers.areKnown() || !state.isHeldByFencing()) {
+        reconnection.attempt(call, drbd, state);
+      }
       drbd.promoteNewDisks(state);
     }
     if (MonitorRounds.includes(call) && disk.problem().isEmpty()) {
@@ -282,9 +285,13 @@ public final class DrbdAgent implements ResourceAgent {
       }
       DrbdPeers peers = peers(call, drbd, state);
       Optional<String> rule =
-          PromotionRule.refusal(state, peers)
-              .or(() -> left.refusal(peers.idle(state)))
-              .or(() -> marks.beforePromotion(state, peers));
+          !peers.areKnown()
+                  && state.isConsistent()
+                  && settings.cluster().continuesAlone(call.resource())
+              ? Optional.empty()
+              : PromotionRule.refusal(state, peers)
+                  .or(() -> left.refusal(peers.idle(state)))
+                  .or(() -> marks.beforePromotion(state, peers));
       if (rule.isEmpty()) {
         AgentResult said =
             AgentResult.inOrder(

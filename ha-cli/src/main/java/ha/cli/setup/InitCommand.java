@@ -11,6 +11,7 @@ import ha.setup.FirstServer;
 import ha.setup.JoinCodeOwner;
 import ha.setup.JoinListener;
 import ha.setup.JoinRequest;
+import ha.setup.NasTieBreaker;
 import ha.setup.NewNode;
 import ha.setup.NodeAdmission;
 import ha.setup.SecondVote;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,7 +38,8 @@ import picocli.CommandLine.Option;
     name = "init",
     description = {
       "Create a cluster on this server and wait for the second server to join. On a node of a"
-          + " running cluster, this command adds another server, or a witness (--witness).",
+          + " running cluster, this command adds another server, or a tie-breaker (--witness,"
+          + " --nas).",
       "Asks for the settings that it cannot detect, and shows the command to run on the other"
           + " server.",
       "If it is interrupted, run it again. Completed steps are kept."
@@ -64,6 +67,14 @@ public final class InitCommand implements Callable<Integer> {
               + " joins first.")
   private boolean witness;
 
+  @Option(
+      names = "--nas",
+      paramLabel = "HOST:/PATH",
+      description =
+          "Use an NFS share as the tie-breaker instead of a witness, and set up watchdog fencing."
+              + " In a new cluster, the second server joins first.")
+  private @Nullable String nas;
+
   /** Handles one computer that has presented the code. Returns whether it has joined. */
   private interface JoinHandler {
     boolean admit(JoinRequest applicant) throws SetupFailure;
@@ -80,7 +91,15 @@ public final class InitCommand implements Callable<Integer> {
     SetupQuestions questions = options.questions("hactl init", dialogue);
     Optional<ClusterYaml> running = RunningCluster.here(context);
     witness |= questions.written("witness").isPresent();
-    HostFacts here = SetupOptions.look(machine, dialogue, witness);
+    if (nas != null && (single || witness)) {
+      throw new SetupFailure(
+          SetupCode.ANSWER_INVALID,
+          "--nas needs two servers and no witness",
+          single ? "omit --single, or add the NAS later" : "choose either the NAS or the witness");
+    }
+    NasTieBreaker share = nas == null ? null : NasTieBreaker.on(nas);
+    boolean tieBreaker = witness || share != null;
+    HostFacts here = SetupOptions.look(machine, dialogue, tieBreaker);
     ClusterYaml cluster = running.isPresent() ? running.get() : clusterText(machine, here);
     if (single && witness) {
       throw new SetupFailure(
@@ -92,8 +111,12 @@ public final class InitCommand implements Callable<Integer> {
       return startAlone(new FirstServer(questions, machine, here), cluster);
     }
     boolean needsServer =
-        !witness || !cluster.inForce() || new Session(context).definitions().nodes().size() < 2;
+        !tieBreaker || !cluster.inForce() || new Session(context).definitions().nodes().size() < 2;
     int result = needsServer ? addServer(questions, machine, here, cluster) : ExitCode.OK;
+    if (share != null && result == ExitCode.OK) {
+      new TieBreakerSetup(context, dialogue, new RunningCluster(context, new Session(context)))
+          .useNas(share);
+    }
     return witness && result == ExitCode.OK ? addWitness(questions, machine, here) : result;
   }
 
@@ -101,8 +124,8 @@ public final class InitCommand implements Callable<Integer> {
       throws SetupFailure {
     Session session = new Session(context);
     ClusterYaml cluster = new RunningCluster(context, session);
-    WitnessCompletion completion = new WitnessCompletion(context, dialogue, cluster);
-    if (!WitnessCompletion.hasOnlineWitness(session.status())) {
+    TieBreakerSetup completion = new TieBreakerSetup(context, dialogue, cluster);
+    if (!TieBreakerSetup.hasOnlineWitness(session.status())) {
       Optional<String> joined =
           letIn(
               open(questions, here, cluster),

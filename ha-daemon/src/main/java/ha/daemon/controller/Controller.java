@@ -16,6 +16,7 @@ import ha.daemon.controller.member.EarlyMessages;
 import ha.daemon.controller.member.FencingPriority;
 import ha.daemon.controller.member.LocalNode;
 import ha.daemon.controller.member.LocalShutdown;
+import ha.daemon.controller.member.RestartWithoutLeader;
 import ha.daemon.controller.member.StopWithoutLeader;
 import ha.daemon.controller.member.UncleanExit;
 import ha.daemon.controller.state.ControllerView;
@@ -69,6 +70,7 @@ public final class Controller {
   private final FencingPriority claim = new FencingPriority();
   private final StartupHold hold;
   private final StopWithoutLeader withoutLeader;
+  private final RestartWithoutLeader restarts;
   private final UncleanExit exitUnclean = new UncleanExit();
   private final OverrideExpiry overrideLifter = new OverrideExpiry();
   private final RecheckTimer recheck = new RecheckTimer();
@@ -99,6 +101,7 @@ public final class Controller {
     this.local = new LocalNode(self, incarnation);
     this.shutdown = new LocalShutdown(self, local);
     this.withoutLeader = new StopWithoutLeader(shutdown);
+    this.restarts = new RestartWithoutLeader(self, local);
     this.hold = new StartupHold(now.mono());
     this.view = view(record);
     withoutLeader.begin(now.mono());
@@ -218,7 +221,11 @@ public final class Controller {
         receiveOwn(step);
       }
     } else if (leader.isEmpty() && !awaitsLeader) {
-      withoutLeader.consider(local, viewOnDisk.orElse(view), self, pendingPlans, step);
+      ControllerView known = viewOnDisk.orElse(view);
+      withoutLeader.consider(local, known, self, pendingPlans, step);
+      if (!local.isLeaving() && withoutLeader.isOverdue(known, step.mono())) {
+        restarts.consider(known, pendingPlans, step);
+      }
     }
     if (local.isLeaving() && !awaitsLeader) {
       boolean alone = leadership != null && leadership.members().size() == 1;

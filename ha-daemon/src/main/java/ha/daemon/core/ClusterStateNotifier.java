@@ -8,6 +8,7 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.FenceFact;
+import ha.model.ledger.FenceDiskAccess;
 import ha.model.ledger.Position;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 /** Notifies the I/O adapters of relevant changes in the cluster state. */
 final class ClusterStateNotifier {
   private final NodeName self;
+  private List<NodeName> diskReaders = List.of();
   private final FenceTestRequest fenceTests = new FenceTestRequest();
   private Optional<Position> toldUpTo = Optional.empty();
   private SortedMap<NodeName, WatchdogInfo> watched = new TreeMap<>();
@@ -37,6 +39,7 @@ final class ClusterStateNotifier {
     toldUpTo = position;
     publishWatchdogs(record, out);
     noteOwnFence(record, incarnation, out);
+    checkFenceDisks(record, out);
     fenceTests.in(record).forEach(node -> out.add(new CoreEffect.CheckFencing(node)));
   }
 
@@ -80,5 +83,17 @@ final class ClusterStateNotifier {
         .filter(o -> o.incarnation().equals(order.incarnation()))
         .filter(o -> o.orderedAt().equals(order.orderedAt()))
         .isPresent();
+  }
+
+  /** The last check of a fence disk is obsolete when a node starts to read it. */
+  private void checkFenceDisks(ClusterRecord record, List<CoreEffect> out) {
+    List<NodeName> readers =
+        record.members().keySet().stream()
+            .filter(node -> FenceDiskAccess.READABLE.isReportedBy(node, record))
+            .toList();
+    if (!diskReaders.containsAll(readers)) {
+      readers.forEach(node -> out.add(new CoreEffect.CheckFencing(node)));
+    }
+    diskReaders = readers;
   }
 }

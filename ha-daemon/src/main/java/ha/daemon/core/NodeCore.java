@@ -60,7 +60,8 @@ public final class NodeCore {
   private final ApiHandler handler;
   private final OpenCalls calls = new OpenCalls();
   private final UnrecordedConfirmations confirmations = new UnrecordedConfirmations();
-  private final OpenFences fences = new OpenFences();
+  private final OpenFences fences;
+  private final TieBreakerReview tieBreaker = new TieBreakerReview();
   private final CompletedFences completed = new CompletedFences();
   private final FenceReplies fenceReplies = new FenceReplies();
   private final FenceHandover handover;
@@ -122,6 +123,7 @@ public final class NodeCore {
     controller.startsWith(all);
     this.agreement =
         new Agreement(config, incarnation, stored, () -> JsonText.of(controller.report()), now);
+    this.fences = new OpenFences(agreement::allowsSelfFencing);
     agreement.annotateWith(losses::annotate);
     agreement.takeoverFrom(new TakeoverVolumes(self, controller, reader));
     agreement.awaitRestarts(new VmRestartPolicy(controller));
@@ -132,6 +134,11 @@ public final class NodeCore {
   /** Whether this node may act at {@code at}. Executors check this immediately before acting. */
   public boolean mayAct(MonoTime at) {
     return agreement.mayAct(at);
+  }
+
+  /** Whether no other node can be waiting for this one to reset because it has lost its lease. */
+  public boolean mayKeepResources(MonoTime at) {
+    return mayAct(at) || agreement.isTieBreakerSuspended();
   }
 
   /** The reason, if the cluster has decided to fence this node's current incarnation. */
@@ -183,6 +190,7 @@ public final class NodeCore {
     confirmations.record(controller).ifPresent(this::agreement);
     fences.keepOff(controller.record(), confirmations, out);
     fences.changed().ifPresent(this::agreement);
+    tieBreaker.update(controller, agreement, wall).ifPresent(this::agreement);
     maintainLedger();
     notifier.update(controller.record(), incarnation, out);
     handler.feed().settled(controller.isSettled());
@@ -390,7 +398,13 @@ public final class NodeCore {
 
   private Now moment() {
     return new Now(
-        now, wall, agreement.mayAct(now), agreement.hasPromised(), agreement.restarting());
+        now,
+        wall,
+        agreement.mayAct(now),
+        agreement.hasPromised(),
+        agreement.restarting(),
+        agreement.isTieBreakerSuspended(),
+        agreement.ownVolumes());
   }
 
   private void controller(ControllerEvent event) {
@@ -505,6 +519,7 @@ public final class NodeCore {
         agreement.format(),
         counters.counts(),
         losses.unrecorded(quorum, controller.record()),
-        fences.poweringOn());
+        fences.poweringOn(),
+        agreement.intactVolumes());
   }
 }

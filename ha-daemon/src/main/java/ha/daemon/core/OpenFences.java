@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /**
  * Tracks open fence requests. Negative numbers belong to the agreement, which fences the peer in a
@@ -33,6 +34,7 @@ import java.util.TreeSet;
  * ends, even if it is no longer needed, because a device may have received the command.
  */
 final class OpenFences {
+  private final BooleanSupplier selfFencing;
   private final TreeMap<Long, OpenFence> open = new TreeMap<>();
   private SortedSet<NodeName> told = new TreeSet<>();
   private final Set<Long> keptOff = new HashSet<>();
@@ -47,6 +49,10 @@ final class OpenFences {
   private boolean excluded;
   private boolean poweringOff;
   private long requests;
+
+  OpenFences(BooleanSupplier selfFencing) {
+    this.selfFencing = selfFencing;
+  }
 
   /**
    * One request.
@@ -154,9 +160,10 @@ final class OpenFences {
     boolean wanted = !isOfLeader(e.request());
     open.put(
         e.request(), new OpenFence(e.node(), e.incarnation(), mode, mode == FenceMode.ON, wanted));
-    out.add(
+    var fence =
         new CoreEffect.Fence(
-            e.request(), e.node(), e.incarnation(), mode, e.delay(), e.turns(), e.reason()));
+            e.request(), e.node(), e.incarnation(), mode, e.delay(), e.turns(), e.reason());
+    out.add(e.selfFencing() && selfFencing.getAsBoolean() ? fence : fence.withoutSelfFencing());
   }
 
   // ---- the agreement's -----------------------------------------------------------------------
@@ -196,7 +203,11 @@ final class OpenFences {
   long begin(CallResult.NeedsFence e, AgreementView view, PeerFencing rules, List<CoreEffect> out) {
     Incarnation incarnation = QuorumText.latestIncarnation(e.node(), view, rules.record());
     FenceMode mode = rules.staysOff(e.node()) ? FenceMode.OFF : e.mode();
-    start(CoreEffect.Fence.now(- ++requests, e.node(), incarnation, mode, e.reason()), rules, out);
+    start(
+        CoreEffect.Fence.now(- ++requests, e.node(), incarnation, mode, e.reason())
+            .withoutSelfFencing(),
+        rules,
+        out);
     manual.add(-requests);
     return -requests;
   }

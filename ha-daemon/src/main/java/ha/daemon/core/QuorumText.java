@@ -30,6 +30,7 @@ import ha.model.plan.Problem.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -58,6 +59,7 @@ final class QuorumText {
       }
     }
     together.add(view.self());
+    missing.sort(Comparator.comparing(view.electorate()::isWitness));
     int total = (int) view.electorate().votesOf(view.electorate().nodes().keySet());
     int votes = (int) view.electorate().votesOf(together);
     boolean two = view.electorate().voters().size() == 2;
@@ -73,11 +75,8 @@ final class QuorumText {
   }
 
   private static String reason(AgreementView view, boolean two) {
-    Optional<NodeName> peer = view.electorate().otherBesideWitness(view.self());
-    if (peer.isPresent() && view.members().size() == 1) {
-      return peer.get() + " has shut down or is confirmed off";
-    }
-    return two && view.members().size() == 1
+
+    return two && view.members().keySet().stream().filter(view.electorate()::votes).count() == 1
         ? view.lastMan()
             .map(l -> l.peer() + (l.left() ? " shut down cleanly" : " is confirmed off"))
             .orElse("running alone")
@@ -146,7 +145,7 @@ final class QuorumText {
             .port(first)
             .map(number -> " and check that UDP port " + number + " is open")
             .orElse("");
-    if (view.electorate().voters().size() != 2) {
+    if (view.electorate().voters().size() != 2 || view.electorate().isWitness(first)) {
       List<String> names = missing.stream().map(node -> named(view, node)).toList();
       Fix start = Fix.advice("start " + Phrases.any(names) + port);
       WaitReason reason = view.waitReason().orElseThrow();
@@ -156,9 +155,11 @@ final class QuorumText {
           && age.compareTo(FIRST_MOMENTS) >= 0) {
         return List.of(start, QuorumProblems.forceQuorum(peer.orElseThrow()));
       }
-      return reason instanceof WaitReason.PeerUnseen unseen
-          ? withoutPeer(view, unseen.peer(), start, age)
-          : List.of(start);
+      return peer.filter(_ ->
+              reason instanceof WaitReason.PeerUnseen
+                  || reason instanceof WaitReason.PeerUnconfirmed)
+          .map(server -> withoutPeer(view, server, start, age))
+          .orElse(List.of(start));
     }
     if (view.peers().stream().anyMatch(peer -> peer.node().equals(first) && peer.heard())) {
       return waitBecause(
@@ -185,7 +186,7 @@ final class QuorumText {
       return List.of(Fix.advice("connect the network cables"), QuorumProblems.forceQuorum(peer));
     }
     if (reason instanceof WaitReason.PeerUnconfirmed) {
-      return List.of(QuorumProblems.confirmOff(peer), start);
+      return List.of(QuorumProblems.forceQuorum(peer), start);
     }
     return age.compareTo(FIRST_MOMENTS) < 0
         ? waitBecause("this node has just started and is looking for " + peer)

@@ -6,6 +6,7 @@ import ha.api.Replica;
 import ha.api.StatusProblem;
 import ha.api.TakeoverStatus;
 import ha.daemon.api.replica.PeerFencing;
+import ha.daemon.api.view.QuorumProblems;
 import ha.daemon.api.view.QuorumProblems.FencingNotPossible;
 import ha.daemon.api.view.TakeoverProblems;
 import ha.daemon.api.view.TakeoverProblems.ContinuingAlone;
@@ -76,8 +77,8 @@ record TakeoverText(NodeName self, Controller controller, Instant wall) {
   }
 
   /**
-   * Lists a volume as running alone only while the local replica is Primary and up to date. The
-   * takeover record is not enough, because it remains after a reboot or a disk failure.
+   * Lists a volume as running alone only while the local replica is current. The takeover record is
+   * not enough, because it remains after a reboot or a disk failure.
    */
   private TakeoverStatus status(TakeoverView view) {
     var reported = Map.of(self, controller.attributes());
@@ -85,7 +86,11 @@ record TakeoverText(NodeName self, Controller controller, Instant wall) {
         view.alone().stream()
             .filter(volume ->
                 Replica.of(reported, volume, self)
-                    .filter(own -> own.isPrimary() && own.isUpToDate())
+                    .filter(own ->
+                        own.isPrimary()
+                            ? own.isUpToDate()
+                            : view.sinceBoot()
+                                && (own.isUpToDate() || own.disk().equals("Consistent")))
                     .isPresent())
             .toList();
     return new TakeoverStatus(
@@ -98,7 +103,9 @@ record TakeoverText(NodeName self, Controller controller, Instant wall) {
         status
             .possibleLoss()
             .map(loss -> StatusProblem.of(Severity.ERROR, peer, new TakeoverExpired(peer, loss)))
-            .map(expired -> expired.withFixes(TakeoverProblems.afterExpiry(peer)))
+            .map(expired ->
+                expired.withFixes(
+                    TakeoverProblems.afterExpiry(peer, QuorumProblems.forceQuorum(peer))))
             .orElse(general);
     if (!status.alone().isEmpty()) {
       var kind = new ContinuingAlone(peer, status.alone(), problem.text());

@@ -12,11 +12,13 @@ import ha.model.definition.Definitions;
 import ha.model.definition.DrbdVolumes;
 import ha.model.definition.MigrationVolumes;
 import ha.model.definition.OptionNames;
+import ha.model.definition.PairTopology.Fallback;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.TakeoverWindow;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.vm.VmOperation;
+import ha.model.volume.ManagedVolume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +36,8 @@ public record TakeoverVolumes(
     implements TakeoverPolicy {
 
   @Override
-  public Optional<SoleWrites> own(List<LogEntry> pending) {
-    List<Optional<SoleWrites>> states = inEachState(self, pending);
+  public Optional<SoleWrites> own(List<LogEntry> pending, Fallback tolerated) {
+    List<Optional<SoleWrites>> states = inEachState(self, pending, tolerated);
     if (states.contains(Optional.<SoleWrites>empty())) {
       return Optional.empty();
     }
@@ -49,8 +51,8 @@ public record TakeoverVolumes(
   }
 
   @Override
-  public Optional<SoleWrites> ofPeer(NodeName peer, List<LogEntry> pending) {
-    return inEachState(peer, pending).stream()
+  public Optional<SoleWrites> ofPeer(NodeName peer, List<LogEntry> pending, Fallback tolerated) {
+    return inEachState(peer, pending, tolerated).stream()
         .flatMap(Optional::stream)
         .reduce((a, b) ->
             new SoleWrites(
@@ -70,12 +72,28 @@ public record TakeoverVolumes(
         .toList();
   }
 
-  private List<Optional<SoleWrites>> inEachState(NodeName node, List<LogEntry> pending) {
+  @Override
+  public List<ResourceId> disconnectedPrimaries() {
+    var reported = Map.of(self, controller.attributes());
+    return controller.record().volumes().stream()
+        .map(ManagedVolume::name)
+        .filter(volume ->
+            Replica.of(reported, volume, self)
+                .filter(own ->
+                    own.isPrimary()
+                        && own.isUpToDate()
+                        && own.peers().stream().allMatch(Replica.Peer::isGivenUp))
+                .isPresent())
+        .toList();
+  }
+
+  private List<Optional<SoleWrites>> inEachState(
+      NodeName node, List<LogEntry> pending, Fallback tolerated) {
     ClusterRecord record = controller.record();
     Optional<Definitions> definitions = controller.definitions();
     List<Optional<SoleWrites>> states = new ArrayList<>();
-    states.add(writes(node, record, definitions));
-    if (definitions.flatMap(TakeoverWindow::of).isEmpty()
+    states.add(writes(node, record, definitions, tolerated));
+    if (definitions.flatMap(d -> TakeoverWindow.of(d, tolerated)).isEmpty()
         && pending.stream().noneMatch(e -> e.entry() instanceof LedgerEntry.DefinitionsApplied)) {
       return states;
     }
@@ -84,15 +102,16 @@ public record TakeoverVolumes(
       if (next.entry() instanceof LedgerEntry.DefinitionsApplied applied) {
         definitions = reader.apply(applied.yaml());
       }
-      states.add(writes(node, record, definitions));
+      states.add(writes(node, record, definitions, tolerated));
     }
     return states;
   }
 
   private static Optional<SoleWrites> writes(
-      NodeName node, ClusterRecord record, Optional<Definitions> definitions) {
+      NodeName node, ClusterRecord record, Optional<Definitions> definitions, Fallback tolerated) {
     return definitions
-        .flatMap(d -> TakeoverWindow.of(d).map(w -> new SoleWrites(w, volumes(node, record, d))))
+        .flatMap(d ->
+            TakeoverWindow.of(d, tolerated).map(w -> new SoleWrites(w, volumes(node, record, d))))
         .filter(writes -> !writes.volumes().isEmpty());
   }
 

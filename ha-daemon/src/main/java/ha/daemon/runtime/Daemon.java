@@ -43,6 +43,7 @@ import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.ledger.DirectoryDisk;
 import ha.membership.ledger.LedgerStore;
+import ha.membership.ledger.Meta;
 import ha.membership.links.KeyRing;
 import ha.membership.links.LinksConfig;
 import ha.membership.links.LinksException;
@@ -66,6 +67,8 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -141,7 +144,7 @@ public final class Daemon implements AutoCloseable {
     timedRules = new WallClockAlarm(tasks, InstantSource.system());
     failover = new FailoverWatch(Scheduler::decide, tasks, loop);
     host = new HostMonitor(new StateDiskCheck(config.stateDirectory()), loop::post);
-    disk = new DiskAdapter(store, lastManMarker(), host, loop::post, this::failed);
+    disk = new DiskAdapter(store, bootMarkers(), host, loop::post, this::failed);
     new LinkCorrection(config, overrides, loop::call).schedule(tasks);
     lanes = new WorkerThreads(loop::post, this::failed);
     agents = new AgentAdapter(config, loop, this::failed);
@@ -168,13 +171,24 @@ public final class Daemon implements AutoCloseable {
     fences.hearBy(messages.links()::awaitPacket);
   }
 
-  private LastManMarker lastManMarker() {
-    LastManMarker marker =
-        new LastManMarker(config.runDirectory(), store.durable().meta().lastMan());
+  /** Reports which stored records are from this boot, and returns the receiver of their changes. */
+  private Consumer<Meta> bootMarkers() {
+    return bootMarker("last-man", Meta::lastMan, new AgreementEvent.LastManIsCurrent())
+        .andThen(
+            bootMarker(
+                "written-alone",
+                meta -> Optional.of(meta.writtenAlone()).filter(list -> !list.isEmpty()),
+                new AgreementEvent.WrittenAloneIsCurrent()));
+  }
+
+  private Consumer<Meta> bootMarker(
+      String file, Function<Meta, Optional<?>> part, AgreementEvent ifCurrent) {
+    BootMarker marker =
+        new BootMarker(config.runDirectory().resolve(file), part.apply(store.durable().meta()));
     if (marker.isCurrent()) {
-      loop.post(new CoreEvent.ForAgreement(new AgreementEvent.LastManIsCurrent()));
+      loop.post(new CoreEvent.ForAgreement(ifCurrent));
     }
-    return marker;
+    return meta -> marker.update(part.apply(meta));
   }
 
   /** Adapts the watchdogs, systemd's and the node's own, to the configuration. */

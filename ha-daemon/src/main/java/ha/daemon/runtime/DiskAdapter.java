@@ -9,6 +9,7 @@ import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.LedgerStore;
+import ha.membership.ledger.Meta;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,7 +23,7 @@ final class DiskAdapter implements AutoCloseable {
   private static final Duration SLOW = Duration.ofMillis(500);
 
   private final LedgerStore store;
-  private final LastManMarker marker;
+  private final Consumer<Meta> marker;
   private final Consumer<CoreEvent> loop;
   private final HostMonitor host;
   private final WorkThread thread;
@@ -35,7 +36,7 @@ final class DiskAdapter implements AutoCloseable {
    */
   DiskAdapter(
       LedgerStore store,
-      LastManMarker marker,
+      Consumer<Meta> marker,
       HostMonitor host,
       Consumer<CoreEvent> loop,
       Consumer<Throwable> fatal) {
@@ -53,7 +54,7 @@ final class DiskAdapter implements AutoCloseable {
   private void write(AgreementEffect.Persist effect) {
     long began = System.nanoTime();
     if (effect.write() instanceof DiskWrite.SaveMeta save) {
-      marker.update(save.meta().lastMan());
+      marker.accept(save.meta());
     }
     try {
       store.perform(effect.write());

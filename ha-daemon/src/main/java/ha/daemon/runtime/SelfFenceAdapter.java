@@ -18,6 +18,7 @@ import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.Definitions;
+import ha.model.ledger.FenceDiskAccess;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ final class SelfFenceAdapter {
   private final WatchdogSearch search;
   private final FenceDisks disks;
   private Optional<Duration> reportedResetTime = Optional.empty();
+  private Optional<String> reportedAccess = Optional.empty();
   private Optional<NodeWatchdog> watchdog;
 
   /** The configuration, while it asks for a watchdog that has not been found yet. */
@@ -133,12 +135,17 @@ final class SelfFenceAdapter {
       w.tick(
           now,
           new WatchdogFacts(
-              core.mayAct(now),
+              core.mayKeepResources(now),
               core.activity(),
               disks.readable(),
               core.fenceOrdered(),
               disks.message()));
       w.resetTime().ifPresent(time -> disks.promise(core.incarnation(), time));
+      Optional<String> access = disks.registered().map(ready -> FenceDiskAccess.of(ready).name());
+      if (!access.equals(reportedAccess)) {
+        reportedAccess = access;
+        loop.post(new CoreEvent.AttributeSet(FenceDiskAccess.ATTRIBUTE, access));
+      }
       Optional<Duration> within = w.resetWithin();
       if (!within.equals(reportedResetTime)) {
         reportedResetTime = within;

@@ -1,5 +1,6 @@
 package ha.daemon.selffence;
 
+import ha.agents.filesystem.NfsMount;
 import ha.fencing.FenceTopology;
 import ha.fencing.disk.DiskDeviceFactory;
 import ha.fencing.disk.DiskSlotPoller;
@@ -7,13 +8,14 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
+import ha.model.definition.NfsShare;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** The fence disks that this node watches. Thread-safe. */
 public final class FenceDisks {
@@ -31,24 +33,38 @@ public final class FenceDisks {
 
   /** Watches the disks by which this node is fenced, and no others. */
   public synchronized void use(Definitions definitions) {
-    TreeSet<Path> wanted = new TreeSet<>();
+    Map<Path, Optional<NfsShare>> wanted = new TreeMap<>();
     FenceTopology.levels(definitions, self).stream()
         .flatMap(List::stream)
         .flatMap(id -> Optional.ofNullable(definitions.fenceDevices().get(id)).stream())
         .filter(device -> device.has(DeviceTrait.MESSAGE_DISK))
-        .flatMap(device -> DiskDeviceFactory.path(device).stream())
-        .forEach(wanted::add);
+        .forEach(device ->
+            DiskDeviceFactory.path(device)
+                .ifPresent(path -> wanted.put(path, NfsShare.of(device))));
     watches
         .entrySet()
         .removeIf(e -> {
-          boolean gone = !wanted.contains(e.getKey());
+          boolean gone = !wanted.containsKey(e.getKey());
           if (gone) {
             // Withdrawing the promise writes to the disk, so do it in the background.
             Thread.ofVirtual().start(e.getValue()::close);
           }
           return gone;
         });
-    wanted.forEach(path -> watches.computeIfAbsent(path, p -> new DiskSlotPoller(p, self, first)));
+    wanted.forEach((path, share) ->
+        watches.computeIfAbsent(path, p -> new DiskSlotPoller(p, self, first, () -> mount(share))));
+  }
+
+  private static void mount(Optional<NfsShare> share) throws IOException, InterruptedException {
+    if (share.isPresent()) {
+      NfsMount.system().ensure(share.get());
+    }
+  }
+
+  /** Whether this node can be fenced through all its disks; empty if it has none. */
+  public synchronized Optional<Boolean> registered() {
+    return Optional.of(watches.values().stream().allMatch(DiskSlotPoller::isRegistered))
+        .filter(_ -> !watches.isEmpty());
   }
 
   /** Whether all disks are readable, so that no fence message can be missed. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The inputs of the decision to feed the watchdog.
  *
- * @param mayAct whether this node has a lease
+ * @param mayAct whether this node has a lease, or needs none because the tie-breaker is suspended
  * @param disksReadable whether all fence disks are readable
  * @param fenceOrdered the reason, if the cluster has decided to fence this incarnation
  * @param message the reason, if a fence disk has a reset message for this node

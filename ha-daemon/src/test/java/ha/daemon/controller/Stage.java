@@ -73,7 +73,7 @@ public final class Stage {
   }
 
   Now now() {
-    return new Now(mono, wall, mayAct, false, restarting);
+    return new Now(mono, wall, mayAct, false, restarting, false, List.of());
   }
 
   public Controller controller() {

@@ -66,7 +66,8 @@ final class LeaderlessExplainTest {
         .isEqualTo("web is down: it ran on bob and cannot start until bob is confirmed off");
     assertThat(web.mood()).isEqualTo(Assessment.WRONG);
     assertThat(web.causes().getLast().remedies())
-        .anyMatch(r -> r.fix().filter(fix -> fix.isHactl("fence", "confirm", "bob")).isPresent());
+        .anyMatch(
+            r -> r.fix().filter(fix -> fix.isHactl("quorum", "force", "--off", "bob")).isPresent());
     assertThat(explain(bus, "db").headline()).isEqualTo("db runs on alice");
     assertThat(explain(bus, "spare").headline())
         .isEqualTo("spare is not running on alice; its target-role is stopped");

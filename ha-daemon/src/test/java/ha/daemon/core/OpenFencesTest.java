@@ -28,7 +28,7 @@ final class OpenFencesTest {
   private final PeerFencing rules =
       new PeerFencing(Optional.empty(), ClusterRecord.EMPTY, Instant.EPOCH);
   private final List<CoreEffect> out = new ArrayList<>();
-  private final OpenFences fences = new OpenFences();
+  private final OpenFences fences = new OpenFences(() -> true);
 
   private Optional<AgreementEvent> staysOff() {
     CoreEffect.Fence order = (CoreEffect.Fence) out.getFirst();

@@ -311,7 +311,8 @@ final class PowerControlTest {
     List<CoreEffect> out = new ArrayList<>();
     var restore = new AgreementEffect.RestorePeer(BOB, INCARNATION, List.of());
     assertThat(
-            new OpenFences().restore(restore, new PeerFencing(Optional.empty(), record, NOW), out))
+            new OpenFences(() -> true)
+                .restore(restore, new PeerFencing(Optional.empty(), record, NOW), out))
         .contains(new AgreementEvent.PowerRestored(BOB, false));
     assertThat(out).isEmpty();
   }
@@ -329,7 +330,7 @@ final class PowerControlTest {
       record = record.apply(Position.START, off);
     }
     List<CoreEffect> out = new ArrayList<>();
-    new OpenFences()
+    new OpenFences(() -> true)
         .begin(
             new AgreementEffect.FencePeer(
                 BOB, new Incarnation(99), Duration.ZERO, Turns.ANY_TIME, "lost"),

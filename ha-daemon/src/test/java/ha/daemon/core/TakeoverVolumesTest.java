@@ -12,6 +12,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.Definitions;
+import ha.model.definition.PairTopology.Fallback;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
@@ -104,37 +105,39 @@ final class TakeoverVolumesTest {
   @ParameterizedTest(name = "{index}")
   @MethodSource("revocations")
   void thePrimaryObeysARevocationBeforeItsPeerReliesOnIt(LedgerEntry entry) {
-    assertThat(committed().own(pending(entry))).isEmpty();
-    assertThat(committed().ofPeer(ALICE, pending(entry))).contains(after(45_000));
-    assertThat(committed(entry).ofPeer(ALICE, List.of())).isEmpty();
+    assertThat(committed().own(pending(entry), Fallback.NONE)).isEmpty();
+    assertThat(committed().ofPeer(ALICE, pending(entry), Fallback.NONE)).contains(after(45_000));
+    assertThat(committed(entry).ofPeer(ALICE, List.of(), Fallback.NONE)).isEmpty();
   }
 
   @Test
   void thePeerObeysANewWindowBeforeThePrimaryReliesOnIt() {
     TakeoverVolumes disabled = committed(applied(YAML.replace("45s", "0s")));
-    assertThat(disabled.own(pending(applied(YAML)))).isEmpty();
-    assertThat(disabled.ofPeer(ALICE, pending(applied(YAML)))).contains(after(45_000));
+    assertThat(disabled.own(pending(applied(YAML)), Fallback.NONE)).isEmpty();
+    assertThat(disabled.ofPeer(ALICE, pending(applied(YAML)), Fallback.NONE))
+        .contains(after(45_000));
 
     List<LogEntry> longer = pending(applied(YAML.replace("45s", "90s")));
-    assertThat(committed().own(longer)).contains(after(90_000));
-    assertThat(committed().ofPeer(ALICE, longer)).contains(after(45_000));
+    assertThat(committed().own(longer, Fallback.NONE)).contains(after(90_000));
+    assertThat(committed().ofPeer(ALICE, longer, Fallback.NONE)).contains(after(45_000));
   }
 
   @Test
   void aQueuedMigrationDoesNotKeepTheVolumeFrozen() {
     var queued = new VmMigration(new ResourceId("web"), ALICE, BOB, MigrationPhase.QUEUED, true);
-    assertThat(committed(new LedgerEntry.VmOperationChanged(AT, queued)).own(List.of()))
+    assertThat(
+            committed(new LedgerEntry.VmOperationChanged(AT, queued)).own(List.of(), Fallback.NONE))
         .contains(after(45_000));
   }
 
   @Test
   void theRightOverAnIdlePeerDoesNotExpire() {
-    assertThat(committed().ofPeer(BOB, List.of())).isEmpty();
+    assertThat(committed().ofPeer(BOB, List.of(), Fallback.NONE)).isEmpty();
   }
 
   @Test
   void theWindowCoversTheFenceDelay() {
     String slow = YAML.replace("45s", "45s, fence-delay: 30s, detection: 1s, lease: 800ms");
-    assertThat(committed(applied(slow)).own(List.of())).contains(after(73_200));
+    assertThat(committed(applied(slow)).own(List.of(), Fallback.NONE)).contains(after(73_200));
   }
 }

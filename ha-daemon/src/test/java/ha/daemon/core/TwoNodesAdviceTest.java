@@ -115,14 +115,18 @@ final class TwoNodesAdviceTest {
     assertThat(status(bus).problems().getFirst().requiresAction()).isTrue();
   }
 
-  @Test
-  void advisedFenceConfirmRestoresALeader() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theAdvisedCommandAndFenceConfirmRestoreALeader(boolean advised) {
     Bus bus = running(ALICE, BOB);
     bus.silent.add(BOB);
     bus.pass(Duration.ofSeconds(2));
-    assertThat(wayOut(bus)).contains("hactl fence confirm bob --reason");
-
-    order(bus, new Order.FenceConfirmOrder(BOB, "burnt"));
+    assertThat(wayOut(bus)).contains("hactl quorum force --off bob --reason");
+    order(
+        bus,
+        advised
+            ? new Order.LeadAloneOrder(List.of(BOB), "burnt")
+            : new Order.FenceConfirmOrder(BOB, "burnt"));
     assertThat(status(bus).leader()).contains(ALICE);
   }
 
@@ -170,7 +174,7 @@ final class TwoNodesAdviceTest {
         .satisfies(problem -> {
           assertThat(problem.text()).isEqualTo("fencing of bob with pdu failed: no answer");
           assertThat(problem.needsAction()).contains(true);
-          assertThat(problem.fixes().getFirst()).isEqualTo(QuorumProblems.confirmOff(BOB));
+          assertThat(problem.fixes().getFirst()).isEqualTo(QuorumProblems.forceQuorum(BOB));
         });
     assertThat(failed.down()).singleElement().matches(DownService::needsAction);
   }

@@ -5,7 +5,9 @@ import ha.fencing.device.DeviceFactory;
 import ha.fencing.device.DeviceParameters;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.NfsShare;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,18 +28,33 @@ public record DiskDeviceFactory(NodeName self, Incarnation first, Duration lease
 
   /** The configured disk path, if any. */
   public static Optional<Path> path(FenceDeviceDefinition definition) {
-    return new DeviceParameters(definition, Path.of("/")).file("device");
+    return parameters(definition).file("device");
   }
 
   @Override
   public DeviceBuild build(FenceDeviceDefinition definition, Path directory) {
-    DeviceParameters in = new DeviceParameters(definition, Path.of("/"));
+    DeviceParameters in = parameters(definition);
     Path disk = in.file("device").orElse(directory);
+    in.text(AutomaticWatchdogs.PARAMETER); // Only validated here. The target node uses it.
+    in.text(NfsShare.PARAMETER)
+        .ifPresent(text -> {
+          Optional<NfsShare> share = NfsShare.parse(text);
+          if (share.isEmpty()) {
+            in.problem("'nfs' is '" + text + "'; expected " + NfsShare.EXPECTED);
+          } else if (!disk.startsWith(share.get().mountPoint())) {
+            in.problem("with 'nfs', 'device' must be the name of a file on the share");
+          }
+        });
     Duration margin = in.margin(lease);
     List<String> problems = in.problems();
     return problems.isEmpty()
         ? new DeviceBuild.Built(
             new DiskDevice(definition.id(), disk, self, first, margin), List.of())
         : new DeviceBuild.Rejected(problems);
+  }
+
+  private static DeviceParameters parameters(FenceDeviceDefinition definition) {
+    return new DeviceParameters(
+        definition, Path.of(NfsShare.of(definition).map(NfsShare::mountPoint).orElse("/")));
   }
 }

@@ -26,6 +26,7 @@ public final class DiskSlotPoller implements AutoCloseable {
   private final Path path;
   private final NodeName self;
   private final Incarnation first;
+  private final Preparation preparation;
   private final Thread thread;
   private final CountDownLatch closing = new CountDownLatch(1);
   private volatile Duration lossTimeout = DEFAULT_LOSS;
@@ -33,7 +34,13 @@ public final class DiskSlotPoller implements AutoCloseable {
   private volatile Optional<DiskMessage> order = Optional.empty();
   private volatile Optional<Promise> wanted = Optional.empty();
   private volatile boolean takeBack = true;
+  private volatile boolean registered;
   private boolean told;
+
+  /** Makes the disk available before each attempt to open it. */
+  public interface Preparation {
+    void run() throws IOException, InterruptedException;
+  }
 
   /** The values to publish as this node's {@link DiskPresence}. */
   private record Promise(Incarnation life, Duration watchdog) {}
@@ -43,7 +50,8 @@ public final class DiskSlotPoller implements AutoCloseable {
    *
    * @param first the first incarnation of this process; messages for earlier ones are ignored
    */
-  public DiskSlotPoller(Path path, NodeName self, Incarnation first) {
+  public DiskSlotPoller(Path path, NodeName self, Incarnation first, Preparation preparation) {
+    this.preparation = preparation;
     this.path = path;
     this.self = self;
     this.first = first;
@@ -54,6 +62,11 @@ public final class DiskSlotPoller implements AutoCloseable {
   /** Whether the slot was read recently, so that a message would have been seen. */
   public boolean readable() {
     return System.nanoTime() - goodNanos < lossTimeout.toNanos();
+  }
+
+  /** Whether other nodes can fence this one through the disk now. */
+  public boolean isRegistered() {
+    return registered && readable();
   }
 
   /** Describes the reset message, if one was seen. Clearing the slot does not revoke it. */
@@ -81,7 +94,7 @@ public final class DiskSlotPoller implements AutoCloseable {
 
   /** Polls until closed or until an I/O error, after which the caller reopens the disk. */
   private void watch() throws InterruptedException {
-    try (FenceDisk disk = FenceDisk.open(path)) {
+    try (FenceDisk disk = open()) {
       lossTimeout = disk.header().lossTimeout();
       Optional<Promise> written = Optional.empty();
       do {
@@ -90,12 +103,18 @@ public final class DiskSlotPoller implements AutoCloseable {
         if (message.isFor(first) && order.isEmpty()) {
           order = Optional.of(message);
         }
+        disk.requireSameFile();
         goodNanos = from;
         told = false;
         Optional<Promise> present = wanted;
-        if (present.isPresent() && !present.equals(written)) {
+        if (present.isPresent()
+            && (!present.equals(written)
+                || disk.presence(self)
+                    .filter(stored -> stored.covers(present.get().life()))
+                    .isEmpty())) {
           write(disk, present.get());
           written = present;
+          registered = true;
         }
       } while (!closing.await(disk.header().poll().toMillis(), TimeUnit.MILLISECONDS));
       if (takeBack && written.isPresent()) {
@@ -107,6 +126,11 @@ public final class DiskSlotPoller implements AutoCloseable {
         told = true;
       }
     }
+  }
+
+  private FenceDisk open() throws IOException, InterruptedException {
+    preparation.run();
+    return FenceDisk.open(path);
   }
 
   private void write(FenceDisk disk, Promise promise) throws IOException {

@@ -6,6 +6,7 @@ import ha.model.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,8 +26,10 @@ public final class FenceDisk implements AutoCloseable {
   private final Path path;
   private final DiskBlocks blocks;
   private final DiskHeader header;
+  private final Object identity;
 
-  private FenceDisk(Path path, DiskBlocks blocks, DiskHeader header) {
+  private FenceDisk(Path path, DiskBlocks blocks, DiskHeader header, Object identity) {
+    this.identity = identity;
     this.path = path;
     this.blocks = blocks;
     this.header = header;
@@ -41,6 +44,7 @@ public final class FenceDisk implements AutoCloseable {
     if (!Files.exists(path)) {
       throw new UnusableDiskException(path + " does not exist; is the disk attached?");
     }
+    Object identity = identity(path);
     DiskBlocks blocks = DiskBlocks.open(path);
     try {
       Optional<DiskHeader> header = blocks.read(0, DiskHeader.class);
@@ -50,7 +54,7 @@ public final class FenceDisk implements AutoCloseable {
                 + " is not initialized for fencing; run hactl fence disk create "
                 + Shell.word(path));
       }
-      return new FenceDisk(path, blocks, header.get());
+      return new FenceDisk(path, blocks, header.get(), identity);
     } catch (IOException | RuntimeException e) {
       blocks.close();
       throw e;
@@ -106,6 +110,17 @@ public final class FenceDisk implements AutoCloseable {
 
   private static int presenceBlock(int slot) {
     return 2 + 2 * slot;
+  }
+
+  private static Object identity(Path path) throws IOException {
+    return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+  }
+
+  /** An open file stays readable after a copy has replaced it, but new messages go to the copy. */
+  void requireSameFile() throws IOException {
+    if (!identity.equals(identity(path))) {
+      throw new UnusableDiskException(path + " was replaced");
+    }
   }
 
   public DiskHeader header() {

@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +63,7 @@ final class FenceDiskTest {
   }
 
   private DiskSlotPoller bobWatches() {
-    DiskSlotPoller poller = new DiskSlotPoller(path, BOB, INCARNATION);
+    DiskSlotPoller poller = new DiskSlotPoller(path, BOB, INCARNATION, () -> {});
     poller.promise(INCARNATION, COUNTDOWN);
     await().until(() -> device.monitor(TARGET, Deadline.after(LONG)).success());
     return poller;
@@ -260,5 +261,18 @@ final class FenceDiskTest {
       disk.send(BOB, DiskMessage.Kind.CLEAR, Incarnation.UNKNOWN, "root", Instant.EPOCH, "cleared");
     }
     assertThat(device.status(TARGET, Deadline.after(LONG)).off()).isFalse();
+  }
+
+  @Test
+  void aNodeReadsTheCopyThatHasReplacedItsFile() throws IOException {
+    try (var poller = new DiskSlotPoller(path, BOB, INCARNATION, () -> {})) {
+      await().until(poller::readable);
+      Path copy = Files.copy(path, path.resolveSibling("copy"));
+      Files.move(copy, path, StandardCopyOption.ATOMIC_MOVE);
+      try (FenceDisk restored = FenceDisk.open(path)) {
+        restored.send(BOB, DiskMessage.Kind.RESET, INCARNATION, "alice", AT, "test");
+      }
+      await().atMost(Duration.ofMinutes(1)).until(() -> poller.resetMessage().isPresent());
+    }
   }
 }

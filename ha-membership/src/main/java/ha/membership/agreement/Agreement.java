@@ -8,6 +8,7 @@ import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.json.JsonText;
 import ha.model.ledger.LedgerEntry;
@@ -142,6 +143,26 @@ public final class Agreement {
     return state.takeover.view();
   }
 
+  /** The volumes that this node may start and promote without quorum. */
+  public List<ResourceId> ownVolumes() {
+    return state.takeover.ownVolumes();
+  }
+
+  /** The local replicas that have missed no write, although this server was reset. */
+  public List<ResourceId> intactVolumes() {
+    return state.witness.intactVolumes();
+  }
+
+  /** Whether this node may keep its resources without a lease, as one of a plain pair does. */
+  public boolean isTieBreakerSuspended() {
+    return state.tieBreaker.isSuspended();
+  }
+
+  /** Whether the other nodes keep the promises on which self-fencing devices depend. */
+  public boolean allowsSelfFencing() {
+    return !state.tieBreaker.mayBeSuspended();
+  }
+
   public List<LedgerEntry> uncommittedView() {
     return state.log.pendingView();
   }
@@ -252,11 +273,9 @@ public final class Agreement {
       case AgreementEvent.RecordWritten e -> state.log.compact(e.index(), e.term(), e.state());
       case AgreementEvent.LeaveRequested ignored -> state.shutdown.request();
       case AgreementEvent.Condemned condemned -> state.awaitingFence.begin(condemned.reason());
-      case AgreementEvent.LeadAloneOrdered ordered -> {
-        if (!state.survivor.force(ordered)) {
-          state.twoNodes.quorumForced(ordered);
-        }
-      }
+      case AgreementEvent.LeadAloneOrdered ordered -> state.twoNodes.quorumForced(ordered);
+      case AgreementEvent.TieBreakerReviewed review -> state.tieBreaker.reviewed(review);
+      case AgreementEvent.WrittenAloneIsCurrent _ -> state.takeover.writesAreCurrent();
     }
   }
 
@@ -433,7 +452,8 @@ public final class Agreement {
       state.leaderTerm.upkeep();
     }
     state.lastManCheck.upkeep();
-    state.survivor.upkeep();
+    state.witness.upkeep();
+    state.tieBreaker.upkeep();
     state.grace.upkeep();
     state.twoNodes.upkeep();
     state.power.upkeep();
@@ -480,7 +500,7 @@ public final class Agreement {
         acts ? "" : announcer.waitsFor(),
         acts ? Optional.empty() : Optional.of(announcer.waitReason()),
         peers,
-        state.electorate(),
+        isWitness(state.self) ? state.tieBreaker.configured() : state.electorate(),
         state.log.last(),
         state.log.commit(),
         state.log.commit() - state.log.base().position().index(),

@@ -7,6 +7,7 @@ import ha.model.definition.ClusterSettings;
 import ha.model.ledger.LedgerEntry;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -54,6 +55,12 @@ public sealed interface AgreementEvent {
 
   /** The last-man record on the disk was written since this boot, so it was not restored. */
   record LastManIsCurrent() implements AgreementEvent {}
+
+  /** The stored list of volumes that this node writes alone was written since this boot. */
+  record WrittenAloneIsCurrent() implements AgreementEvent {}
+
+  /** Why the tie-breaker should be suspended, if at all, in the state at this log index. */
+  record TieBreakerReviewed(long index, Optional<String> obstacle) implements AgreementEvent {}
 
   /** Asks this leader to step down in favor of another member. */
   record HandOver(NodeName to, String reason) implements AgreementEvent {}

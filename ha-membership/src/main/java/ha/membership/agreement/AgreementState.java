@@ -1,6 +1,7 @@
 package ha.membership.agreement;
 
 import ha.membership.ledger.Electorate;
+import ha.membership.ledger.LastMan;
 import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
 import ha.membership.ledger.Meta;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Supplier;
@@ -39,7 +41,8 @@ final class AgreementState {
   final PeerPower power;
   final RestartGrace grace;
   final LastManCheck lastManCheck;
-  final SurvivorQuorum survivor;
+  final TieBreaker tieBreaker;
+  final WitnessTrust witness;
   final SlowWitnesses slowWitnesses;
   final CleanShutdown shutdown;
   final AwaitingFence awaitingFence;
@@ -87,9 +90,14 @@ final class AgreementState {
     this.lastStep = now;
     this.resumedAt = now;
     this.incarnationStart = now;
-    this.meta = stored.meta().withIncarnation(incarnation);
-    this.disk = new DiskQueue(this, meta);
     this.log = new ReplicatedLog(this, stored);
+    Optional<LastMan> inLog = WitnessTrust.lastManIn(log.tailMembership(), self);
+    this.meta =
+        stored
+            .meta()
+            .withIncarnation(incarnation)
+            .withLastMan(stored.meta().lastMan().or(() -> inLog));
+    this.disk = new DiskQueue(this, meta);
     this.highestTerm = meta.promised();
     noteTerm(log.last().term());
     this.detector = new FailureDetector(this);
@@ -102,7 +110,8 @@ final class AgreementState {
     this.power = new PeerPower(this);
     this.grace = new RestartGrace(this);
     this.lastManCheck = new LastManCheck(this);
-    this.survivor = new SurvivorQuorum(this);
+    this.tieBreaker = new TieBreaker(this);
+    this.witness = new WitnessTrust(this);
     this.slowWitnesses = new SlowWitnesses(this);
     this.shutdown = new CleanShutdown(this);
     this.awaitingFence = new AwaitingFence(this);
@@ -208,10 +217,9 @@ final class AgreementState {
 
   /** Whether {@code present} has quorum in all {@link #electorates}. */
   boolean hasQuorum(Set<NodeName> present) {
-    if (survivor.isMissingFrom(present)) {
-      return false;
-    }
-    if (present.contains(self) && survivor.mayBeAlone()) {
+    if ((present.contains(self) && twoNodes.overrulesWitness())
+        || (unsafe(Unsafe.OUTVOTE_SURVIVOR)
+            && tieBreaker.configured().hasQuorum(present, _ -> false))) {
       return true;
     }
     for (Electorate electorate : electorates()) {
@@ -254,7 +262,9 @@ final class AgreementState {
     switch (entry.entry()) {
       case LedgerEntry.TermBegan began -> role.termCommitted(began);
       case LedgerEntry.NodeLeft left -> twoNodes.leftCommitted(left, before);
-      case LedgerEntry.NodeKeeps keeps -> survivor.keepsResources(keeps);
+      case LedgerEntry.NodeKeeps keeps -> tieBreaker.keepsResources(keeps);
+      case LedgerEntry.FenceConfirmed off -> witness.fenceCommitted(off);
+      case LedgerEntry.TieBreakerChanged _ -> tieBreaker.committed(before);
       case LedgerEntry.FormatRaised _ -> detectionChange.formatRaised(entry.index());
       case LedgerEntry.FenceOrdered fence when fence.node().equals(self) -> twoNodes.skipRound();
       default -> {}

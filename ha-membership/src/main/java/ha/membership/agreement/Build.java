@@ -14,7 +14,7 @@ package ha.membership.agreement;
  */
 public record Build(String version, int needs, int knows) {
   /** The latest format. Format 1 added {@code FormatRaised}; later additions are listed below. */
-  public static final int NEWEST = 8;
+  public static final int NEWEST = 9;
 
   /** From this format on, a leader may withdraw a command that it has sent. */
   public static final int WITHDRAWN_ORDERS = 2;
@@ -81,6 +81,9 @@ public record Build(String version, int needs, int knows) {
 
   /** From this format on, the log may contain tokens and the web console's setting. */
   public static final int TOKENS = 8;
+
+  /** From this format on, two servers may suspend their tie-breaker, and use the keys of ADR 13. */
+  public static final int LAST_SERVER = 9;
 
   private static final int OLDEST = 0;
 

@@ -61,7 +61,7 @@ final class CleanShutdown {
         state.log.committedMembership().isOneOf(state.self, state.incarnation, Standing.LEFT);
     boolean last =
         state.twoNodes.other().isEmpty()
-            ? state.electorate().voters().size() <= 1 || state.survivor.mayBeAlone()
+            ? state.electorate().voters().size() <= 1
             : state.meta.lastMan().isPresent() && state.disk.durableMeta().lastMan().isPresent();
     if (recorded && last) {
       leave(true, "this was the last node online");
@@ -109,7 +109,7 @@ final class CleanShutdown {
                 ? leaving
                 : state.twoNodes.announcedShutdown(member.getKey(), member.getValue()));
     List<LedgerEntry> entries = new ArrayList<>();
-    state.survivor.beforeShutdownOf(node, incarnation, staying).ifPresent(entries::add);
+    state.tieBreaker.beforeShutdownOf(node, incarnation, staying).ifPresent(entries::add);
     entries.add(new LedgerEntry.NodeLeft(state.wall, node, incarnation));
     return entries;
   }

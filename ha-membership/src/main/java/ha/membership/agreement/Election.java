@@ -176,8 +176,7 @@ final class Election {
 
   private Term nextTerm() {
     Term term = state.highestTerm.next();
-    Term atLeast =
-        state.meta.lastMan().map(last -> last.atLeast()).orElseGet(state.survivor::minimumTerm);
+    Term atLeast = state.meta.lastMan().map(last -> last.atLeast()).orElse(Term.NONE);
     return atLeast.newerThan(term) ? atLeast : term;
   }
 
@@ -270,7 +269,14 @@ final class Election {
       }
       int rank = isNominated() ? 0 : rank();
       MonoTime from = state.role.freeSince().max(desiredSince);
-      if (!state.hasElapsed(from, state.settings.detection().dividedBy(2).multipliedBy(rank))) {
+      if (!state.hasElapsed(
+          from,
+          state
+              .settings
+              .detection()
+              .dividedBy(2)
+              .multipliedBy(rank)
+              .plus(state.twoNodes.headStartOfPeer(desired.keySet())))) {
         return Optional.of(NOT_ITS_TURN);
       }
     }
@@ -467,12 +473,7 @@ final class Election {
   Optional<WaitReason> lacksQuorum(Set<NodeName> present) {
     if (!state.hasQuorum(present)) {
       return Optional.of(
-          state
-              .twoNodes
-              .other()
-              .map(state.twoNodes::waitsFor)
-              .or(() -> state.survivor.waitsFor(present))
-              .orElseGet(() -> needs(present)));
+          state.twoNodes.other().map(state.twoNodes::waitsFor).orElseGet(() -> needs(present)));
     }
     boolean nobodyHasLedger =
         present.stream().allMatch(node -> position(node).equals(Position.START));
@@ -493,6 +494,6 @@ final class Election {
         electorate.votesOf(present),
         electorate.votesOfAll(),
         List.copyOf(absent),
-        state.survivor.isPossible());
+        state.tieBreaker.peerBesideWitness().isPresent());
   }
 }

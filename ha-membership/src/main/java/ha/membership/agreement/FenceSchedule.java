@@ -69,7 +69,8 @@ final class FenceSchedule {
       doubt = state.detectionChange.extraFenceDelay(peer);
     }
     MonoTime origin = lostAt;
-    long turn = readsOff ? 0 : state.grace.turn(peer, rank + (skipsRound ? Turns.RANKS : 0));
+    long turn =
+        readsOff ? 0 : afterGrace(peer, rank + (skipsRound ? Turns.RANKS : 0), origin.plus(doubt));
     FirstTurn usual = new FirstTurn(origin.plus(doubt), turn, rank, readsOff);
     if (readsOff || fitsWindow(usual) || rank == Turns.SPARE || !state.grace.lendsSpareTurn()) {
       return usual;
@@ -80,6 +81,43 @@ final class FenceSchedule {
             shift -> new FirstTurn(origin.plus(shift), rank == 0 ? Turns.SPARE : rank, rank, false))
         .filter(this::fitsWindow)
         .orElse(usual);
+  }
+
+  /** The grace period is shortened so that the fence still ends within the takeover window. */
+  private long afterGrace(NodeName peer, int usual, MonoTime origin) {
+    Duration change = state.detectionChange.extraFenceDelay(peer);
+    Duration length = state.fenceDelay();
+    long needed =
+        length.isZero()
+            ? 0
+            : Math.ceilDiv(state.grace.period(peer).minus(change).toNanos(), length.toNanos());
+    boolean lends = state.grace.lends(state.log.tailMembership());
+    long turn = turn(usual, needed, lends, change.isZero());
+    while (needed > 1
+        && !state.takeover.allowsPowerOffAt(
+            origin.plus(length.multipliedBy(turn)).plus(Turns.LATENESS))) {
+      turn = turn(usual, --needed, lends, change.isZero());
+    }
+    return turn;
+  }
+
+  /**
+   * The first turn from {@code needed} on. It is one of this node's own turns, because the peer may
+   * be running behind a firewall.
+   *
+   * <p>A whole round would be a long wait for rank 0. It borrows the first turn of rank 2, which a
+   * node has only while the ranks are being swapped. Rank 2 never uses that turn.
+   *
+   * @param usual the turn without a grace period
+   */
+  static long turn(int usual, long needed, boolean lends, boolean borrows) {
+    long first = lends && usual == Turns.SPARE ? usual + Turns.RANKS : usual;
+    if (needed <= first) {
+      return first;
+    }
+    return first == 0 && needed <= Turns.SPARE && borrows
+        ? Turns.SPARE
+        : first + Math.ceilDiv(needed - first, Turns.RANKS) * Turns.RANKS;
   }
 
   private boolean fitsWindow(FirstTurn first) {
@@ -114,7 +152,7 @@ final class FenceSchedule {
             && state.grace.lendsSpareTurn()
             && state.detectionChange.extraFenceDelay(peer.node()).isZero();
     if (first.rank() == 0 && (postponed || mayRetry)) {
-      turns = turns.withSpareTurn(); // See RestartGrace.turn.
+      turns = turns.withSpareTurn();
     }
     boolean late = left.plus(state.settings.heartbeat()).isNegative();
     Duration begin = late ? turns.until(Duration.ZERO) : Durations.max(left, Duration.ZERO);

@@ -50,12 +50,40 @@ final class LastManCheck {
     if (isPending() && noNetwork && !seenOn) {
       return Optional.of(new WaitReason.NetworkSilent(peer));
     }
+    if (isPending()
+        && !seenOn
+        && !refused
+        && (unanswered >= MAX_UNANSWERED || isRefutedByWitness())) {
+      return Optional.of(new WaitReason.PeerUnseen(peer, false));
+    }
     return isPending() && (seenOn || refused)
         ? Optional.of(new WaitReason.PeerNotOff(peer, seenOn))
         : Optional.empty();
   }
 
+  /** The witness, if it was online when this node last ran. It then knows of a later takeover. */
+  private Optional<NodeName> witness() {
+    return state.log.tailMembership().members().keySet().stream()
+        .filter(state.electorate()::isWitness)
+        .findFirst();
+  }
+
+  private boolean isRefutedByWitness() {
+    return state.others().stream()
+        .filter(state.electorate()::isWitness)
+        .anyMatch(node ->
+            state.detector.reports(
+                node, beat -> beat.position().term().newerThan(state.meta.promised())));
+  }
+
   void upkeep() {
+    // In format 8, the witness alone confirms the record, so that an upgrade stops no VM.
+    if (isPending()
+        && state.log.tailMembership().survivor().isPresent()
+        && witness().filter(state.detector::usable).isPresent()
+        && !isRefutedByWitness()) {
+      verified();
+    }
     if (isPending() && !reading && !state.now.before(next)) {
       reading = true;
       state.out.add(new AgreementEffect.CheckPeerPower(unverified.orElseThrow().peer()));
@@ -67,7 +95,11 @@ final class LastManCheck {
     refused = answer.power() == AgreementEvent.PeerPowerChecked.Power.REFUSED;
     noNetwork = answer.power() == AgreementEvent.PeerPowerChecked.Power.NO_NETWORK;
     switch (answer.power()) {
-      case OFF -> verified();
+      case OFF -> {
+        if (!isRefutedByWitness()) {
+          verified();
+        }
+      }
       case ON -> {
         if (isPending() && !seenOn && !state.detector.isHeard(answer.node())) {
           state.logMessage(
@@ -80,7 +112,10 @@ final class LastManCheck {
       case REFUSED, NO_NETWORK -> unanswered = 0;
       // A peer that has lost its power usually takes its BMC with it.
       case UNKNOWN -> {
-        if (!seenOn && ++unanswered >= MAX_UNANSWERED) {
+        if (!seenOn
+            && ++unanswered >= MAX_UNANSWERED
+            && witness().map(state.detector::usable).orElse(true)
+            && !isRefutedByWitness()) {
           verified();
         }
       }

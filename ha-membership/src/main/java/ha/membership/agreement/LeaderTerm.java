@@ -326,6 +326,7 @@ final class LeaderTerm {
 
   /** Validates the members against the latest log, then appends the term's first entries. */
   private void write() {
+    state.twoNodes.dropObsoleteRecord();
     MembershipRecord membership = state.log.tailMembership();
     for (var member : members.entrySet()) {
       if (!state.admits(membership, member.getKey(), member.getValue())) {
@@ -349,7 +350,7 @@ final class LeaderTerm {
     }
     stage = Stage.BEGINNING;
     state.slowWitnesses.startWaiting();
-    List<LedgerEntry> entries = TermOpening.entries(state, membership, term, members);
+    List<LedgerEntry> entries = TermOpening.entries(state, membership, term, members, promises);
     entries.replaceAll(state.annotation);
     List<LedgerEntry> marks = state.takeover.marks(promises);
     entries.addAll(marks);
@@ -386,9 +387,15 @@ final class LeaderTerm {
     }
   }
 
+  /** The witness of two servers does not count, because a last man suspends its vote. */
   boolean hasOtherVoters() {
-    return members.keySet().stream()
-        .anyMatch(node -> !node.equals(state.self) && state.electorate().votes(node));
+    return state
+        .tieBreaker
+        .peerBesideWitness()
+        .map(peer -> members.containsKey(peer))
+        .orElseGet(() ->
+            members.keySet().stream()
+                .anyMatch(node -> !node.equals(state.self) && state.electorate().votes(node)));
   }
 
   /** Deletes the last-man record before this node acts together with another voter. */

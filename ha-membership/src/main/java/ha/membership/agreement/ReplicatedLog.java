@@ -6,7 +6,6 @@ import ha.membership.ledger.LedgerSnapshot;
 import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
 import ha.membership.ledger.PersistentState;
-import ha.membership.ledger.Survivor;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
@@ -28,7 +27,7 @@ final class ReplicatedLog {
   private MembershipRecord committedMembership;
   private MembershipRecord tailMembership;
   private final List<Electorate> electorates = new ArrayList<>();
-  private final List<Optional<Survivor>> survivors = new ArrayList<>();
+  private boolean tieBreakerPending;
   private final long knownCommitted;
 
   ReplicatedLog(AgreementState state, PersistentState held) {
@@ -85,9 +84,9 @@ final class ReplicatedLog {
     return electorates;
   }
 
-  /** The committed survivor record, followed by each pending change of it. */
-  List<Optional<Survivor>> survivors() {
-    return survivors;
+  /** Whether an uncommitted entry suspends or resumes the tie-breaker. */
+  boolean isTieBreakerPending() {
+    return tieBreakerPending;
   }
 
   /** The position at an index; empty if it is before the snapshot or beyond the log. */
@@ -229,8 +228,7 @@ final class ReplicatedLog {
       commit++;
       MembershipRecord before = committedMembership;
       committedMembership = before.apply(entry.entry(), state.config.reader());
-      if (!committedMembership.electorate().equals(before.electorate())
-          || !committedMembership.survivor().equals(before.survivor())) {
+      if (changesQuorum(before, committedMembership)) {
         rebuildMembership();
       }
       state.committed(entry, before);
@@ -272,22 +270,24 @@ final class ReplicatedLog {
   private void rebuildMembership() {
     tailMembership = committedMembership;
     electorates.clear();
-    survivors.clear();
-    survivors.add(committedMembership.survivor());
+    tieBreakerPending = false;
     state.othersChanged();
-    electorates.add(committedMembership.electorate().orElse(state.config.seed()));
+    electorates.add(committedMembership.voting().orElse(state.config.seed()));
     pending().forEach(this::applyToMembership);
   }
 
   private void applyToMembership(LogEntry entry) {
     MembershipRecord next = tailMembership.apply(entry.entry(), state.config.reader());
-    if (!next.electorate().equals(tailMembership.electorate())) {
-      electorates.add(next.electorate().orElse(state.config.seed()));
+    if (changesQuorum(tailMembership, next)) {
+      electorates.add(next.voting().orElse(state.config.seed()));
       state.othersChanged();
     }
-    if (!next.survivor().equals(tailMembership.survivor())) {
-      survivors.add(next.survivor());
-    }
+    tieBreakerPending |= next.suspendsTieBreaker() != tailMembership.suspendsTieBreaker();
     tailMembership = next;
+  }
+
+  private static boolean changesQuorum(MembershipRecord before, MembershipRecord after) {
+    return !before.electorate().equals(after.electorate())
+        || before.suspendsTieBreaker() != after.suspendsTieBreaker();
   }
 }

@@ -5,7 +5,6 @@ import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
-import ha.model.Turns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,7 +169,7 @@ final class RestartGrace {
         && state.detector.gone(node) == FailureDetector.DownEvidence.NOTHING;
   }
 
-  private Duration period(NodeName node) {
+  Duration period(NodeName node) {
     ClosedPort port = closed.get(node);
     return port == null || port.looping ? Duration.ZERO : port.period;
   }
@@ -187,38 +186,12 @@ final class RestartGrace {
         && state.twoNodes.isInFirstAttempt(node);
   }
 
-  /**
-   * The turn in which one of two nodes fences the other, in fence delays after the loss. It is one
-   * of this node's own turns, because the peer may be running behind a firewall.
-   *
-   * <p>A whole round would be a long wait for rank 0. It borrows the first turn of rank 2, which a
-   * node has only while the ranks are being swapped. Rank 2 never uses that turn.
-   *
-   * @param usual the turn without a grace period
-   */
-  long turn(NodeName node, int usual) {
-    Duration doubt = state.detectionChange.extraFenceDelay(node);
-    long length = state.fenceDelay().toNanos();
-    long needed = length == 0 ? 0 : Math.ceilDiv(period(node).minus(doubt).toNanos(), length);
-    return turn(usual, needed, lends(state.log.tailMembership()), doubt.isZero());
-  }
-
-  static long turn(int usual, long needed, boolean lends, boolean borrows) {
-    long first = lends && usual == Turns.SPARE ? usual + Turns.RANKS : usual;
-    if (needed <= first) {
-      return first;
-    }
-    return first == 0 && needed <= Turns.SPARE && borrows
-        ? Turns.SPARE
-        : first + Math.ceilDiv(needed - first, Turns.RANKS) * Turns.RANKS;
-  }
-
   /** Whether the peer leaves the first turn of rank 2 unused. */
   boolean lendsSpareTurn() {
     return lends(state.log.committedMembership());
   }
 
-  private boolean lends(MembershipRecord log) {
+  boolean lends(MembershipRecord log) {
     return log.format() >= Build.SINGLE_FAILURES
         && policy.filter(RestartPolicy::isPossible).isPresent();
   }

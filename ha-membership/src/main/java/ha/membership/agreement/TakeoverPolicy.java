@@ -3,6 +3,7 @@ package ha.membership.agreement;
 import ha.membership.ledger.LogEntry;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.PairTopology.Fallback;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,11 +22,14 @@ public interface TakeoverPolicy {
   }
 
   /** This node's volumes and the longest window, whichever pending entries are committed. */
-  Optional<SoleWrites> own(List<LogEntry> pending);
+  Optional<SoleWrites> own(List<LogEntry> pending, Fallback tolerated);
 
   /** The peer's volumes and the shortest window, if any of the pending entries are committed. */
-  Optional<SoleWrites> ofPeer(NodeName peer, List<LogEntry> pending);
+  Optional<SoleWrites> ofPeer(NodeName peer, List<LogEntry> pending, Fallback tolerated);
 
   /** Selects the up-to-date local Primaries that wait only for the fencing of their peer. */
   List<ResourceId> suspended(List<ResourceId> volumes);
+
+  /** The up-to-date local Primaries that do not reconnect before their peer has rejoined. */
+  List<ResourceId> disconnectedPrimaries();
 }

@@ -2,10 +2,12 @@ package ha.membership.agreement;
 
 import ha.membership.agreement.TakeoverPolicy.SoleWrites;
 import ha.membership.ledger.LogEntry;
+import ha.membership.ledger.MembershipRecord;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
+import ha.model.definition.PairTopology.Fallback;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
 import ha.model.ledger.Position;
@@ -46,6 +48,7 @@ final class TakeoverRight {
   private MonoTime renewedAt;
   private MonoTime nextVolumeCheck;
   private MonoTime nextPowerCheck;
+  private boolean writtenSinceBoot;
   private boolean expiryLogged;
   private boolean checkingPower;
   private boolean powerOnRequested;
@@ -84,9 +87,48 @@ final class TakeoverRight {
       evaluated = positions();
       List<LogEntry> pending = state.log.pending();
       boolean upgraded = state.log.committedMembership().format() >= Build.SINGLE_FAILURES;
-      own = upgraded ? policy.own(pending) : Optional.empty();
-      ofPeer = policy.ofPeer(peer.get(), pending);
+      own =
+          upgraded
+              ? policy.own(
+                  pending,
+                  tolerated(state.log.committedMembership(), state.tieBreaker.isSuspended()))
+              : Optional.empty();
+      ofPeer =
+          policy.ofPeer(
+              peer.get(),
+              pending,
+              tolerated(state.log.tailMembership(), state.tieBreaker.mayBeSuspended()));
     }
+  }
+
+  /**
+   * A fence through a tie-breaker can end after the window. Version 1.0.0 assumes that of any
+   * fallback.
+   */
+  private static Fallback tolerated(MembershipRecord log, boolean suspended) {
+    if (log.format() < Build.LAST_SERVER) {
+      return Fallback.NONE;
+    }
+    return suspended ? Fallback.TIE_BREAKER : Fallback.POWER_SWITCH;
+  }
+
+  List<ResourceId> disconnectedPrimaries() {
+    return policy == null ? List.of() : policy.disconnectedPrimaries();
+  }
+
+  void writesAreCurrent() {
+    writtenSinceBoot = true;
+  }
+
+  /** While this server was off, the owner may have let its peer take over. */
+  List<ResourceId> ownVolumes() {
+    return writtenSinceBoot && state.canBeMember() ? writtenAlone() : List.of();
+  }
+
+  private List<ResourceId> writtenAlone() {
+    return state.disk.durableMeta().writtenAlone().stream()
+        .filter(state.meta.writtenAlone()::contains)
+        .toList();
   }
 
   private List<Position> positions() {
@@ -149,6 +191,7 @@ final class TakeoverRight {
           "The takeover window of %s has ended. This node resumes the writes to %s alone."
               .formatted(peer, Phrases.list(volumes));
       volumes.addAll(state.meta.writtenAlone());
+      writtenSinceBoot = true;
       state.saveMeta(
           state.meta.withWrittenAlone(List.copyOf(volumes)), () -> state.logMessage(text));
     }
@@ -212,10 +255,7 @@ final class TakeoverRight {
   }
 
   Optional<TakeoverView> view() {
-    List<ResourceId> alone =
-        state.disk.durableMeta().writtenAlone().stream()
-            .filter(state.meta.writtenAlone()::contains)
-            .toList();
+    List<ResourceId> alone = writtenAlone();
     return state
         .twoNodes
         .other()
@@ -227,7 +267,8 @@ final class TakeoverRight {
                 expiry().map(this::wall),
                 isExpired(),
                 resumption(peer).filter(state.now::before).map(this::wall),
-                alone));
+                alone,
+                writtenSinceBoot));
   }
 
   private Instant wall(MonoTime time) {

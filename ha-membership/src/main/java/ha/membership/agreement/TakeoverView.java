@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param peerVolumes the volumes that the peer may write alone after {@code expires}
  * @param resumes when this node resumes its own suspended writes; empty if that is not ahead
  * @param alone the volumes that this node has durably recorded as written without the peer
+ * @param sinceBoot whether that record was written since this boot
  */
 public record TakeoverView(
     NodeName peer,
@@ -19,4 +20,5 @@ public record TakeoverView(
     Optional<Instant> expires,
     boolean expired,
     Optional<Instant> resumes,
-    List<ResourceId> alone) {}
+    List<ResourceId> alone,
+    boolean sinceBoot) {}

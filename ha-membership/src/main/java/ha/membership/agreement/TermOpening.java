@@ -12,6 +12,7 @@ import ha.model.snapshot.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -23,7 +24,8 @@ final class TermOpening {
       AgreementState state,
       MembershipRecord membership,
       Term term,
-      SortedMap<NodeName, Incarnation> members) {
+      SortedMap<NodeName, Incarnation> members,
+      Map<NodeName, PeerMessage.Promise> promises) {
     List<LedgerEntry> entries = new ArrayList<>();
     entries.add(new LedgerEntry.TermBegan(state.wall, term, state.self, members));
     for (var known : membership.members().entrySet()) {
@@ -42,9 +44,11 @@ final class TermOpening {
         .meta
         .lastMan()
         .filter(last -> !last.left() && !members.containsKey(last.peer()))
-        .filter(last -> !membership.isOneOf(last.peer(), last.incarnation(), Standing.FENCED))
-        .ifPresent(last -> entries.add(confirmation(state, last)));
-    entries.addAll(state.survivor.beginTerm(membership, members));
+        .map(last -> confirmation(state, last))
+        .filter(off -> !membership.isOneOf(off.node(), off.incarnation(), Standing.FENCED))
+        .ifPresent(entries::add);
+    state.witness.beginTerm(membership, members, promises).ifPresent(entries::add);
+    state.tieBreaker.forLastMan(membership, members).ifPresent(entries::add);
     state
         .formats
         .raisedBy(members.keySet(), membership)
@@ -52,9 +56,18 @@ final class TermOpening {
     return entries;
   }
 
-  private static LedgerEntry confirmation(AgreementState state, LastMan last) {
+  /** The witness's log may name a later incarnation, which the owner's word covers too. */
+  private static LedgerEntry.FenceConfirmed confirmation(AgreementState state, LastMan last) {
+    Incarnation logged = state.log.tailMembership().newest(last.peer());
     return new LedgerEntry.FenceConfirmed(
-        state.wall, last.peer(), last.incarnation(), last.device(), last.author(), last.how());
+        state.wall,
+        last.peer(),
+        state.twoNodes.isForced() && logged.newerThan(last.incarnation())
+            ? logged
+            : last.incarnation(),
+        last.device(),
+        last.author(),
+        last.how());
   }
 
   /**

@@ -314,6 +314,7 @@ final class TermRole {
       since = state.now;
       announceStage();
       state.twoNodes.opened(members);
+      state.witness.opened(members.keySet());
       state.slowWitnesses.opened(members.keySet());
       state.takeover.forgetWrites();
       state.logMessage(

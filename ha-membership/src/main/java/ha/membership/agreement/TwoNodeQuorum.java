@@ -14,6 +14,7 @@ import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -49,6 +50,8 @@ final class TwoNodeQuorum {
    */
   private static final Duration MAX_RETRY = Duration.ofMinutes(1);
 
+  private static final Duration HEAD_START = Duration.ofSeconds(1);
+  private static final Duration FORCE_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration WORTH_TELLING = Duration.ofSeconds(10);
   private static final String CLEAN_SHUTDOWN = "it shut down cleanly";
 
@@ -64,6 +67,7 @@ final class TwoNodeQuorum {
   private @Nullable PendingFence asked;
   private Duration retry = FIRST_RETRY;
   private MonoTime nextAttempt;
+  private MonoTime forcedAt;
 
   private boolean failed;
 
@@ -97,16 +101,22 @@ final class TwoNodeQuorum {
     this.race = new FenceRace(state);
     this.schedule = new FenceSchedule(state);
     this.nextAttempt = state.now;
+    this.forcedAt = state.now;
   }
 
-  /** With exactly two voters, the other one. */
+  /** With exactly two voters, the other one. The witness's vote may be about to change. */
   Optional<NodeName> other() {
-    return state.electorate().otherOfTwo(state.self);
+    return state.log.isTieBreakerPending() ? rival() : state.electorate().otherOfTwo(state.self);
+  }
+
+  /** The ranks are also kept while the witness votes, because it can be suspended at any time. */
+  private Optional<NodeName> rival() {
+    return state.electorate().otherServer(state.self);
   }
 
   /** The other voter, if it has shared a term with this incarnation. */
   Optional<NodeName> companion() {
-    return other().filter(companions::contains);
+    return other().filter(peer -> companions.contains(peer) && !wasLeftBehind());
   }
 
   boolean isOther(NodeName node) {
@@ -114,7 +124,21 @@ final class TwoNodeQuorum {
   }
 
   int rank() {
-    return other().map(race::rank).orElse(-1);
+    return rival().map(race::rank).orElse(-1);
+  }
+
+  /** In a split, the witness's vote should go to the server that would win the fence race. */
+  Duration headStartOfPeer(Set<NodeName> present) {
+    return state
+        .electorate()
+        .otherBesideWitness(state.self)
+        .filter(peer ->
+            !present.contains(peer)
+                && race.rank(peer) > 0
+                && !isKnownEnded(peer)
+                && state.detector.gone(peer) == FailureDetector.DownEvidence.NOTHING)
+        .map(_ -> Durations.min(state.settings.detection(), HEAD_START))
+        .orElse(Duration.ZERO);
   }
 
   /** Whether the node's latest known incarnation can no longer act. */
@@ -148,13 +172,14 @@ final class TwoNodeQuorum {
     if (beat.leaving()) {
       cleanShutdowns.put(from, incarnation);
     }
-    if (isOther(from)) {
+    if (rival().equals(Optional.of(from))) {
+      order = null;
       race.beat(from, incarnation, beat);
     }
   }
 
   void promised(NodeIncarnation candidate) {
-    if (isOther(candidate.node())) {
+    if (rival().equals(Optional.of(candidate.node()))) {
       race.promised(candidate);
     }
   }
@@ -165,7 +190,7 @@ final class TwoNodeQuorum {
     order = null;
     schedule.opened();
     state.power.opened(members.keySet());
-    NodeName peer = other().orElse(state.self);
+    NodeName peer = rival().orElse(state.self);
     Incarnation incarnation = members.get(peer);
     if (incarnation != null && !peer.equals(state.self)) {
       race.opened(peer, incarnation);
@@ -175,6 +200,15 @@ final class TwoNodeQuorum {
   /** This process was paused for longer than a lease, or the cluster has decided to fence it. */
   void skipRound() {
     schedule.skipRound();
+  }
+
+  /** The peer has led a term with only the witness, so this node's state may be old. */
+  private boolean wasLeftBehind() {
+    return !state
+            .log
+            .tailMembership()
+            .isOneOf(state.self, state.incarnation, Standing.MEMBER, Standing.LEFT)
+        && state.tieBreaker.peerBesideWitness().isPresent();
   }
 
   /** Resets the state for a new incarnation, which has not shared a term with any node. */
@@ -267,7 +301,7 @@ final class TwoNodeQuorum {
   }
 
   void quorumForced(AgreementEvent.LeadAloneOrdered event) {
-    Optional<NodeName> peer = other();
+    Optional<NodeName> peer = other().or(state.tieBreaker::peerBesideWitness);
     if (peer.isEmpty()) {
       state.logMessage(
           "Cannot force quorum: quorum can be forced only in a cluster with exactly two voting"
@@ -276,7 +310,38 @@ final class TwoNodeQuorum {
       state.logMessage("Not forcing quorum, because " + peer.get() + " is online.");
     } else {
       order = event;
+      forcedAt = state.now;
+      if (state.meta.lastMan().isPresent()) {
+        // The new record gets a term above those that the peer may have led since the old one.
+        state.saveMeta(state.meta.withLastMan(Optional.empty()), () -> {});
+      }
     }
+  }
+
+  /** Whether the owner has forced quorum, and the peer has not been heard since. */
+  boolean isForced() {
+    return order != null;
+  }
+
+  /** A witness that is online may have newer entries, so it must take part in a forced term. */
+  boolean overrulesWitness() {
+    return isForced()
+        && isLastMan()
+        && state.tieBreaker.peerBesideWitness().isPresent()
+        && state.others().stream().noneMatch(state.detector::isHeard);
+  }
+
+  boolean isLastMan() {
+    return state.meta.lastMan().filter(last -> isLastManAfter(last.peer())).isPresent();
+  }
+
+  /** Whether the log, which may come from the witness, shows that the peer has led since. */
+  private boolean isSuperseded(LastMan last) {
+    MembershipRecord log = state.log.tailMembership();
+    return !isForced()
+        && log.leader().equals(Optional.of(last.peer()))
+        && log.newest(last.peer()).newerThan(last.incarnation())
+        && state.tieBreaker.peerBesideWitness().isPresent();
   }
 
   /** Whether this node is one of two voters and may act without the other. */
@@ -289,7 +354,12 @@ final class TwoNodeQuorum {
     if (state.unsafe(Unsafe.IGNORE_LAST_MAN) && state.detector.lost(node)) {
       return true;
     }
+    return isLastManAfter(node);
+  }
+
+  private boolean isLastManAfter(NodeName node) {
     return state.settings.lastMan()
+        && state.meta.lastMan().filter(this::isSuperseded).isEmpty()
         && !state.lastManCheck.isPending()
         && names(state.meta.lastMan(), node)
         && names(state.disk.durableMeta().lastMan(), node);
@@ -299,8 +369,23 @@ final class TwoNodeQuorum {
     return last.isPresent() && last.get().peer().equals(peer);
   }
 
+  /** An unused order expires too, because the owner may power the peer on again. */
+  void dropObsoleteRecord() {
+    boolean expired =
+        isForced()
+            && state.hasElapsed(forcedAt, FORCE_TIMEOUT)
+            && state.tieBreaker.peerBesideWitness().isPresent();
+    if (expired) {
+      order = null;
+    }
+    if (state.meta.lastMan().filter(last -> expired || isSuperseded(last)).isPresent()) {
+      state.saveMeta(state.meta.withLastMan(Optional.empty()), () -> {});
+    }
+  }
+
   void upkeep() {
-    Optional<NodeName> peer = other();
+    dropObsoleteRecord();
+    Optional<NodeName> peer = rival();
     if (peer.isEmpty()) {
       cancelFence("the cluster no longer has exactly two voting nodes");
       return;
@@ -331,7 +416,8 @@ final class TwoNodeQuorum {
    */
   private void considerRecord(NodeName node, Incarnation incarnation) {
     EndEvidence known = over.get(node);
-    boolean entitled = companions.contains(node) || order != null;
+    boolean current = companion().isPresent();
+    boolean entitled = current || isForced();
     if (known == null
         || !hasEnded(node)
         || !entitled
@@ -346,8 +432,7 @@ final class TwoNodeQuorum {
     if (together && !known.left()) {
       state.role.leave(node + " is confirmed off");
     }
-    Term atLeast =
-        companions.contains(node) ? Term.NONE : state.meta.promised().orderedAt(state.wall);
+    Term atLeast = current && !state.log.isTieBreakerPending() ? Term.NONE : minimumTerm();
     String how =
         order == null ? known.how() : known.how() + "; quorum was forced: " + order.reason();
     LastMan last =
@@ -364,10 +449,16 @@ final class TwoNodeQuorum {
     state.saveMeta(state.meta.withLastMan(Optional.of(last)), () -> {});
   }
 
+  /** A forced term must be newer than all terms that the peer has led without this node. */
+  private Term minimumTerm() {
+    return isForced() ? state.highestTerm.orderedAt(state.wall) : Term.NONE;
+  }
+
   private void considerFence(NodeName node, Incarnation incarnation) {
-    boolean entitled = companions.contains(node) || state.unsafe(Unsafe.FENCE_WHEN_FRESH);
+    boolean entitled = companion().isPresent() || state.unsafe(Unsafe.FENCE_WHEN_FRESH);
     boolean want =
         entitled
+            && isOther(node)
             && state.detector.lost(node)
             && !state.detector.isWaiting(node)
             && state.meta.lastMan().isEmpty()
@@ -382,6 +473,9 @@ final class TwoNodeQuorum {
     if (!state.takeover.allowsPowerOffAt(state.now)) {
       cancelFence("the takeover window is ending");
       return;
+    }
+    if (state.log.isTieBreakerPending() && state.tieBreaker.peerBesideWitness().isPresent()) {
+      schedule.skipRound(); // The peer may have the witness's vote, and then fences without turns.
     }
     int rank = Math.abs(race.rank(node));
     boolean off = state.detector.gone(node) == FailureDetector.DownEvidence.POWER && !failed;
@@ -403,8 +497,10 @@ final class TwoNodeQuorum {
 
   /** Whether a last-man record would give this node quorum in every active electorate. */
   private boolean wouldHaveQuorum() {
-    return state.electorates().stream()
-        .allMatch(e -> e.hasQuorum(Collections.singleton(state.self), state.self::equals));
+    Set<NodeName> present = new TreeSet<>(state.others());
+    present.removeIf(node -> !state.log.isTieBreakerPending() || !state.detector.usable(node));
+    present.add(state.self);
+    return state.electorates().stream().allMatch(e -> e.hasQuorum(present, state.self::equals));
   }
 
   private void cancelFence(String reason) {
@@ -441,7 +537,7 @@ final class TwoNodeQuorum {
     if (isInFirstAttempt(peer) && state.grace.isAwaited(peer)) {
       return new WaitReason.PeerRestarting(peer);
     }
-    return companions.contains(peer)
+    return companion().isPresent()
         ? new WaitReason.PeerUnconfirmed(peer, asked != null, lastFailure)
         : new WaitReason.PeerUnseen(peer, hasEnded(peer));
   }

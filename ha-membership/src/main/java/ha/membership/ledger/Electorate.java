@@ -45,6 +45,23 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
     return new Electorate(voters);
   }
 
+  /**
+   * Returns a copy in which the witness of two servers has no vote. Other clusters are unchanged.
+   */
+  public Electorate withoutWitnessVote() {
+    TreeMap<NodeName, Voter> next = new TreeMap<>(nodes);
+    if (nodes.keySet().stream().anyMatch(node -> otherBesideWitness(node).isPresent())) {
+      next.replaceAll(
+          (_, voter) -> voter.witness() ? new Voter(0, voter.preference(), true) : voter);
+    }
+    return new Electorate(next);
+  }
+
+  /** The other one of two servers, with or without a witness. */
+  public Optional<NodeName> otherServer(NodeName self) {
+    return otherOfTwo(self).or(() -> otherBesideWitness(self));
+  }
+
   /** Whether {@code node} only votes and never leads. */
   public boolean isWitness(NodeName node) {
     Voter voter = nodes.get(node);

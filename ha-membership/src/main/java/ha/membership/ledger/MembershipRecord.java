@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param leader the leader of {@code term}; empty before the first term
  * @param raised the cluster's format; empty for format 0
  * @param electorate empty until a configuration has been applied
- * @param survivor the node that has quorum without the witness, until the voters change
+ * @param survivor the suspension of the witness in format 8
  */
 public record MembershipRecord(
     Term term,
@@ -26,13 +26,15 @@ public record MembershipRecord(
     SortedMap<NodeName, MemberStatus> lives,
     Optional<Integer> raised,
     Optional<Electorate> electorate,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Survivor> survivor) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Survivor> survivor,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> tieBreakerSuspended) {
   /** Before the first entry. */
   public static final MembershipRecord EMPTY =
       new MembershipRecord(
           Term.NONE,
           Optional.empty(),
           new TreeMap<>(),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty());
@@ -60,18 +62,18 @@ public record MembershipRecord(
         Optional<Electorate> read = reader.read(applied.yaml());
         yield read.isEmpty() || read.equals(electorate)
             ? this
-            : new MembershipRecord(term, leader, lives, raised, read, Optional.empty());
+            : new MembershipRecord(
+                term, leader, lives, raised, read, Optional.empty(), tieBreakerSuspended);
       }
       case LedgerEntry.FormatRaised to ->
-          new MembershipRecord(term, leader, lives, Optional.of(to.format()), electorate, survivor);
+          with(Optional.of(to.format()), survivor, tieBreakerSuspended);
       case LedgerEntry.SurvivorRecorded e ->
-          new MembershipRecord(
-              term,
-              leader,
-              lives,
+          with(
               raised,
-              electorate,
-              Optional.of(new Survivor(e.node(), e.incarnation(), e.peer())));
+              Optional.of(new Survivor(e.node(), e.incarnation(), e.peer())),
+              tieBreakerSuspended);
+      case LedgerEntry.TieBreakerChanged e ->
+          with(raised, survivor, Optional.of(true).filter(_ -> e.suspended()));
       case LedgerEntry.NodeKeeps ignored -> this;
       case LedgerEntry.NodeWatched ignored -> this;
       case LedgerEntry.FenceOrdered ignored -> this;
@@ -98,9 +100,24 @@ public record MembershipRecord(
     };
   }
 
+  /** Whether two servers do without their witness or fence disk. */
+  public boolean suspendsTieBreaker() {
+    return tieBreakerSuspended.isPresent() || survivor.isPresent();
+  }
+
+  /** The electorate with the votes that count in this state. */
+  public Optional<Electorate> voting() {
+    return suspendsTieBreaker() ? electorate.map(Electorate::withoutWitnessVote) : electorate;
+  }
+
   /** The cluster's format (protocol version). */
   public int format() {
     return raised.orElse(0);
+  }
+
+  private MembershipRecord with(
+      Optional<Integer> format, Optional<Survivor> last, Optional<Boolean> suspended) {
+    return new MembershipRecord(term, leader, lives, format, electorate, last, suspended);
   }
 
   private MembershipRecord began(LedgerEntry.TermBegan began) {
@@ -115,7 +132,8 @@ public record MembershipRecord(
         next,
         raised,
         electorate,
-        survivor.filter(s -> s.lastsWith(began.members())));
+        survivor.filter(s -> s.lastsWith(began.members())),
+        tieBreakerSuspended);
   }
 
   private MembershipRecord withStatus(NodeName node, Incarnation incarnation, Standing standing) {
@@ -132,7 +150,8 @@ public record MembershipRecord(
     }
     SortedMap<NodeName, MemberStatus> next = new TreeMap<>(lives);
     next.put(node, new MemberStatus(incarnation, standing));
-    return new MembershipRecord(term, leader, next, raised, electorate, survivor);
+    return new MembershipRecord(
+        term, leader, next, raised, electorate, survivor, tieBreakerSuspended);
   }
 
   /** The incarnations that have not left, been lost or been fenced. */

@@ -15,7 +15,7 @@ final class RestartGraceTest {
     for (int usual = 0; usual < 2 * Turns.RANKS; usual++) {
       int rank = usual % Turns.RANKS;
       for (long needed = 0; needed < 20; needed++) {
-        long turn = RestartGrace.turn(usual, needed, true, true);
+        long turn = FenceSchedule.turn(usual, needed, true, true);
         assertThat(turn).isGreaterThanOrEqualTo(Math.max(usual, needed));
         assertThat(owners.computeIfAbsent(turn, _ -> rank)).as("turn " + turn).isEqualTo(rank);
       }

@@ -51,7 +51,8 @@ final class LedgerStoreTest {
             Optional.of(new Meta.NodeIncarnation(bob, new Incarnation(3))),
             term % 2 == 0 ? Optional.of(last) : Optional.empty(),
             List.of(),
-            List.of()));
+            List.of(),
+            Optional.empty()));
   }
 
   private static LedgerSnapshot snapshot(long index, long term) {

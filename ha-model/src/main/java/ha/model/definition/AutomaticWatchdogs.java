@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** The setting that makes nodes arm a watchdog without an entry in their {@code had.yaml}. */
 public final class AutomaticWatchdogs {
-  /** The parameter of a watchdog fence device. */
+  /** The parameter of a self-fencing device. */
   public static final String PARAMETER = "auto-timeout";
 
   private AutomaticWatchdogs() {}
@@ -32,7 +32,7 @@ public final class AutomaticWatchdogs {
 
   private static Optional<Duration> timeout(FenceDeviceDefinition device) {
     return Optional.ofNullable(device.parameters().get(PARAMETER))
-        .filter(_ -> device.has(DeviceTrait.WATCHDOG))
+        .filter(_ -> device.has(DeviceTrait.SELF_FENCING))
         .flatMap(Durations::readAny)
         .map(time -> Duration.ofSeconds(Math.ceilDiv(time.toMillis(), 1000)));
   }

@@ -51,6 +51,20 @@ public final class MigrationVolumes {
     return vms;
   }
 
+  /** The resources that must run with the promoted instance of each DRBD volume. */
+  public static Map<ResourceId, SortedSet<ResourceId>> users(Definitions definitions) {
+    Map<ResourceId, ResourceId> volumes = new TreeMap<>();
+    for (ResourceDefinition resource : definitions.resources().values()) {
+      if (resource instanceof ResourceDefinition.Clone clone
+          && clone.child() instanceof ResourceDefinition.Primitive volume
+          && DrbdVolumes.isOne(volume)) {
+        volumes.put(clone.id(), volume.id());
+        volumes.put(volume.id(), volume.id());
+      }
+    }
+    return dependents(definitions, volumes);
+  }
+
   private static Map<ResourceId, SortedSet<ResourceId>> dependents(
       Definitions definitions, Map<ResourceId, ResourceId> volumes) {
     Map<ResourceId, List<ResourceId>> collective = definitions.collectiveNames();

@@ -31,6 +31,7 @@ public final class OptionNames {
     public static final String UPLINK_FAILOVER = "uplink-failover";
     public static final String UPLINK_DELAY = "uplink-delay";
     public static final String RESTART_GRACE = "restart-grace";
+    public static final String HANGING_DISK_TIMEOUT = "hanging-disk-timeout";
     public static final String TAKEOVER_WINDOW = "takeover-window";
     public static final String CONCURRENT_FENCING = "concurrent-fencing";
     public static final String PRIORITY_FENCING_DELAY = "priority-fencing-delay";

@@ -19,9 +19,8 @@ public record RestartGraceSettings(Duration period, List<ResourceId> vms) {
   }
 
   public static RestartGraceSettings of(Definitions definitions) {
-    Duration period = Durations.parse(definitions.clusterOptionWithoutRule(OPTION));
     return new RestartGraceSettings(
-        Durations.min(period, TakeoverWindow.maxFenceWait(definitions).orElse(period)),
+        Durations.parse(definitions.clusterOptionWithoutRule(OPTION)),
         definitions.primitives().stream()
             .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
             .map(ResourceDefinition.Primitive::id)

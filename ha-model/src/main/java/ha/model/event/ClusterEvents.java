@@ -83,4 +83,12 @@ public interface ClusterEvents {
           .formatted(Durations.text(from), Durations.text(to), EventText.because(reason));
     }
   }
+
+  /** Two servers have stopped or resumed relying on their witness or fence disk. */
+  record TieBreakerChanged(boolean suspended, String reason) implements Described {
+    @Override
+    public String text() {
+      return "the tie-breaker is " + (suspended ? "suspended: " : "in use again: ") + reason;
+    }
+  }
 }

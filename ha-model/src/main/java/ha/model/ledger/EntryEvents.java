@@ -53,10 +53,7 @@ final class EntryEvents implements OutageUpdate.Listener {
   private void describe() {
     switch (entry) {
       case LedgerEntry.TermBegan e -> termBegan(e);
-      case LedgerEntry.DefinitionsApplied e -> {
-        long revision = before.revision().map(Revision::number).orElse(0L) + 1;
-        ofCluster(Gravity.CHANGE, new ClusterEvents.ConfigurationApplied(revision, e.reason()));
-      }
+      case LedgerEntry.DefinitionsApplied e -> definitionsApplied(e);
       case LedgerEntry.NodeLeft e when e.incarnation().equals(Incarnation.UNKNOWN) ->
           ofNode(Gravity.CHANGE, e.node(), new NodeEvents.NodeAdded(e.node()));
       case LedgerEntry.NodeLeft e ->
@@ -68,6 +65,7 @@ final class EntryEvents implements OutageUpdate.Listener {
               new NodeEvents.ResourcesLeftRunning(e.node(), List.copyOf(e.resources())));
       case LedgerEntry.SurvivorRecorded e ->
           ofNode(Gravity.ROUTINE, e.node(), new NodeEvents.SurvivorHasQuorum(e.node(), e.peer()));
+      case LedgerEntry.TieBreakerChanged e -> tieBreakerChanged(e);
       case LedgerEntry.NodeWatched e ->
           ofNode(
               Gravity.ROUTINE, e.node(), new NodeEvents.WatchdogChanged(e.node(), e.resetWithin()));
@@ -352,5 +350,16 @@ final class EntryEvents implements OutageUpdate.Listener {
       case LedgerEntry.JobChanged e -> e.job().author();
       case LedgerEntry _ -> LedgerEntry.CLUSTER;
     };
+  }
+
+  private void tieBreakerChanged(LedgerEntry.TieBreakerChanged e) {
+    if (!e.reason().isEmpty()) {
+      ofCluster(Gravity.ROUTINE, new ClusterEvents.TieBreakerChanged(e.suspended(), e.reason()));
+    }
+  }
+
+  private void definitionsApplied(LedgerEntry.DefinitionsApplied e) {
+    long revision = before.revision().map(Revision::number).orElse(0L) + 1;
+    ofCluster(Gravity.CHANGE, new ClusterEvents.ConfigurationApplied(revision, e.reason()));
   }
 }

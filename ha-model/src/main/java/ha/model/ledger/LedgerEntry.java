@@ -81,7 +81,14 @@ public sealed interface LedgerEntry {
     }
   }
 
-  /** This incarnation has quorum without the witness until its peer rejoins. */
+  /**
+   * Two servers stop or resume relying on their witness or fence disk. From format 9 on.
+   *
+   * @param reason empty if the entry only repeats the previous one
+   */
+  record TieBreakerChanged(Instant at, boolean suspended, String reason) implements LedgerEntry {}
+
+  /** In format 8, this suspends the witness until the peer rejoins or the incarnation ends. */
   record SurvivorRecorded(Instant at, NodeName node, Incarnation incarnation, NodeName peer)
       implements LedgerEntry {}
 

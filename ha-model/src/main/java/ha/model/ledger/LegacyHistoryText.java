@@ -21,6 +21,7 @@ final class LegacyHistoryText {
       case LedgerEntry.NodeLeft e -> e.node() + " left the cluster";
       case LedgerEntry.NodeKeeps e -> e.node() + " leaves running: " + e.resources();
       case LedgerEntry.SurvivorRecorded e -> e.node() + " has quorum without the witness";
+      case LedgerEntry.TieBreakerChanged e -> e.reason();
       case LedgerEntry.NodeWatched e ->
           e.resetWithin()
               .map(within -> e.node() + " is guarded by its watchdog, " + within.toSeconds() + " s")

@@ -85,7 +85,7 @@ final class RecordUpdate {
       case LedgerEntry.NodeLeft e -> nodeIs(e.node(), e.incarnation(), Standing.LEFT, e.at(), "");
       case LedgerEntry.NodeKeeps e ->
           ifSameIncarnation(e.node(), e.incarnation(), fact -> fact.keeping(e.resources()));
-      case LedgerEntry.SurvivorRecorded _ -> {}
+      case LedgerEntry.SurvivorRecorded _, LedgerEntry.TieBreakerChanged _ -> {}
       case LedgerEntry.NodeWatched e ->
           ifSameIncarnation(e.node(), e.incarnation(), fact -> fact.watched(e.resetWithin()));
       case LedgerEntry.NodeLost e -> nodeLost(e);

@@ -77,7 +77,8 @@ record FailoverObstacles(PredictionFacts facts, NodeStatus node) {
       return FENCE_UNCHECKED;
     }
     boolean watchdog = DeviceTrait.WATCHDOG.appliesTo(device.agent());
-    if (watchdog && facts.isPair(node.name())) {
+    if ((watchdog && facts.isPair(node.name()))
+        || (DeviceTrait.SELF_FENCING.appliesTo(device.agent()) && facts.isTieBreakerSuspended())) {
       return NO_FENCING;
     }
     if (!powered && DeviceTrait.SHARES_POWER.appliesTo(device.agent())) {

@@ -34,6 +34,7 @@ import ha.api.Replica;
 import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
 import ha.model.definition.DeviceTrait;
+import ha.model.definition.HangingDiskTimeout;
 import ha.model.definition.RestartGraceSettings;
 import ha.model.definition.TakeoverWindow;
 import ha.model.hardware.HardwareSettings;
@@ -135,8 +136,10 @@ public final class FailurePredictor {
       return fencing;
     }
     boolean windowApplies =
-        TakeoverWindow.obstacle(facts.definitions()).isEmpty() && !obstacles.hasTwoPrimaries();
-    if (windowApplies && TakeoverWindow.of(facts.definitions()).isPresent()) {
+        TakeoverWindow.applies(facts.definitions(), facts.toleratedFallback())
+            && !obstacles.hasTwoPrimaries();
+    if (windowApplies
+        && TakeoverWindow.of(facts.definitions(), facts.toleratedFallback()).isPresent()) {
       return CONTINUES_ALONE;
     }
     if (fencing == FENCE_UNCHECKED) {
@@ -156,9 +159,13 @@ public final class FailurePredictor {
 
   /** DRBD disconnects a Secondary whose disk hangs, but a Primary waits for its own disk. */
   private FailurePrediction hangingDisk() {
+    OutcomeCause own =
+        HangingDiskTimeout.of(facts.definitions()).isEmpty()
+            ? DISK_HANGS
+            : OutcomeCause.HANGING_DISK_FENCED.orWorse(loss(FailedPart.SERVER).cause());
     return result(
         FailedPart.HANGING_DISK,
-        obstacles.hasReplicas() ? DISK_HANGS : STORAGE_UNKNOWN,
+        obstacles.hasReplicas() ? own : STORAGE_UNKNOWN,
         obstacles.otherData());
   }
 

@@ -17,6 +17,7 @@ public enum OutcomeCause {
   DAEMON_RESTARTS(VmOutcome.CONTINUE, "while the daemon restarts"),
   NO_RESTART_GRACE(VmOutcome.RESTART, "because the server is fenced"),
   DAEMON_NOT_RESTARTED(VmOutcome.RESTART, "because the daemon is not a service"),
+  HANGING_DISK_FENCED(VmOutcome.RESTART, "on another server after 'hanging-disk-timeout'"),
   LAST_LINK(VmOutcome.RESTART, "if their server is the one that is fenced"),
   FENCE_SHARES_POWER(VmOutcome.WAIT_FOR_PERSON, "because nothing confirms that the server is off"),
   FENCE_FAILED(VmOutcome.WAIT_FOR_PERSON, "because no fencing level works"),
@@ -72,6 +73,7 @@ public enum OutcomeCause {
     return switch (this) {
       case UNAFFECTED,
           FAILOVER,
+          HANGING_DISK_FENCED,
           CONTINUES_ALONE,
           PEER_DISK,
           LIVE_MIGRATION,
@@ -82,12 +84,13 @@ public enum OutcomeCause {
           HOST_UNCHECKED ->
           Optional.empty();
       case PEER_DISK_UNMONITORED -> edit("for early warnings, set 'hardware-monitoring: true'");
-      case DISK_HANGS -> advice("set up alerts, so that someone can fence the server");
+      case DISK_HANGS ->
+          edit("to fence the server automatically, set 'hanging-disk-timeout: 3min'");
       case NO_RESTART_GRACE -> edit("remove 'restart-grace: 0s'");
       case DAEMON_NOT_RESTARTED -> advice("run the daemon as had.service");
       case LAST_LINK -> advice("add or repair a second cluster link");
       case FENCE_SHARES_POWER ->
-          run("add a switched PDU, or a witness with watchdogs", "init", "--witness");
+          run("add a switched PDU, a NAS (--nas) or a witness", "init", "--witness");
       case FENCE_FAILED -> run("repair the fence device, then run", "fence", "test", node);
       case WATCHDOG_UNARMED -> run("enable the watchdog, then run", "fence", "test", node);
       case NO_FENCING -> edit("add a fence device");

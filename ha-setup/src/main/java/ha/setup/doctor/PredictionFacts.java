@@ -11,7 +11,9 @@ import ha.model.NodeName;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
+import ha.model.definition.PairTopology;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.FenceDiskAccess;
 import ha.model.snapshot.Standing;
 import ha.model.vm.UplinkReport;
 import ha.model.volume.ManagedVolume;
@@ -74,7 +76,7 @@ public record PredictionFacts(
   }
 
   boolean isPair(NodeName node) {
-    return Electorate.of(definitions).otherOfTwo(node).isPresent();
+    return voters().otherOfTwo(node).isPresent();
   }
 
   /** For two voters, this assumes that the survivor fences its peer. */
@@ -84,7 +86,7 @@ public record PredictionFacts(
             .map(NodeStatus::name)
             .filter(name -> !name.equals(node))
             .collect(Collectors.toSet());
-    return Electorate.of(definitions).hasQuorum(rest, _ -> true);
+    return voters().hasQuorum(rest, _ -> true);
   }
 
   /** The daemons may then lack rules that are on by default in this version. */
@@ -132,5 +134,25 @@ public record PredictionFacts(
         .filter(own -> own.number() == link)
         .map(LinkInterface::name)
         .findFirst();
+  }
+
+  /** The total in the status leaves out the vote of a suspended witness. */
+  private Electorate voters() {
+    Electorate all = Electorate.of(definitions);
+    return status.quorum().total() < all.votesOfAll() ? all.withoutWitnessVote() : all;
+  }
+
+  boolean isTieBreakerSuspended() {
+    return !voters().equals(Electorate.of(definitions))
+        || (PairTopology.canSuspendTieBreaker(definitions)
+            && definitions.witnesses().isEmpty()
+            && servers()
+                .anyMatch(node -> FenceDiskAccess.UNREADABLE.isIn(attributesOf(node.name()))));
+  }
+
+  PairTopology.Fallback toleratedFallback() {
+    return isTieBreakerSuspended()
+        ? PairTopology.Fallback.TIE_BREAKER
+        : PairTopology.Fallback.POWER_SWITCH;
   }
 }

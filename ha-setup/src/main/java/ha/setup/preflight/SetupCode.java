@@ -37,5 +37,6 @@ public enum SetupCode implements Coded {
   STARTED_AT_BOOT,
   TIME_NOT_SYNCHRONIZED,
   UNIT_MISSING,
+  NAS_UNUSABLE,
   WATCHDOG_UNAVAILABLE
 }

@@ -48,6 +48,8 @@ public final class ModelReplica {
   /** A promotion waits for the handler. It blocks other changes, and outlives its command. */
   boolean promoting;
 
+  boolean hangs;
+
   /** A suspended Primary starts its new generation only when it resumes without the peer. */
   boolean owesGeneration;
 
@@ -92,6 +94,9 @@ public final class ModelReplica {
 
   /** Whether the connection is dead, and this side has not noticed yet. */
   boolean isStalled() {
+    if (hangs) {
+      return true;
+    }
     return connected && !link.isPassing();
   }
 
@@ -136,6 +141,7 @@ public final class ModelReplica {
 
   /** Removes the resource from the kernel without telling the disk or the peer. */
   public void vanish() {
+    hangs = false;
     link.endSession();
     session++;
     disk = DISKLESS;
@@ -299,5 +305,10 @@ public final class ModelReplica {
       return paused ? "PausedSyncT" : "SyncTarget";
     }
     return "Established";
+  }
+
+  /** The disk completes no request until the next reboot. */
+  public void hangDisk() {
+    hangs = true;
   }
 }

@@ -30,7 +30,12 @@ public record ModelTools(ModelReplica replica, ManagedVolume volume, String conf
 
   public CommandOutcome run(List<String> command, KernelWait wait) throws InterruptedException {
     return switch (command.get(1)) {
-      case "events2" -> exited(0, events("exists") + "exists -\n");
+      case "events2" ->
+          exited(
+              0,
+              events("exists")
+                      .replace(" disk:", replica.hangs ? " lower-pending:1 disk:" : " disk:")
+                  + "exists -\n");
       case "dump" -> exited(0, configuration);
       case "show" ->
           exited(

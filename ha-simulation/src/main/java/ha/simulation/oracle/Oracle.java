@@ -125,6 +125,12 @@ public final class Oracle implements WorldObserver {
     if (!begins) {
       return;
     }
+    // ADR 11: S2 and the volume's own rules still apply to a node that writes alone.
+    if (retreat && writesAlone(daemon, base)) {
+      takenOver(daemon.machine(), action, base);
+      holders.add(action.operation().equals("promote") ? base + PROMOTED : base, daemon.machine());
+      return;
+    }
     if (retreat) {
       report(
           "S3", action.operation() + " of " + base + " on " + daemon.machine() + " as a retreat");
@@ -140,6 +146,12 @@ public final class Oracle implements WorldObserver {
     }
     String what = action.operation().equals("promote") ? base + PROMOTED : base;
     holders.add(what, daemon.machine());
+  }
+
+  private boolean writesAlone(SimulatedDaemon daemon, String resource) {
+    return world.volumes().stream()
+        .filter(volume -> volume.user().equals(resource) || volume.name().value().equals(resource))
+        .anyMatch(volume -> daemon.core().agreement().ownVolumes().contains(volume.name()));
   }
 
   private void ofItsTerm(SimulatedDaemon daemon, Term term, PlannedAction.Operation action) {

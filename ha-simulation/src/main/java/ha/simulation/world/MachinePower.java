@@ -1,5 +1,6 @@
 package ha.simulation.world;
 
+import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.simulation.time.Dice;
 import java.time.Duration;
@@ -20,6 +21,7 @@ public final class MachinePower {
   private final Map<Fault, Long> faults = new EnumMap<>(Fault.class);
   private final Set<Integer> cutFrom = new TreeSet<>();
   private final Set<Integer> justMisled = new TreeSet<>();
+  private final Set<DeviceId> silent = new TreeSet<>();
   private final Duration latency;
   private int healed;
   private int forgotten;
@@ -88,6 +90,7 @@ public final class MachinePower {
 
   /** Ends all faults, and drops the commands that they have delayed. */
   public void heal() {
+    silent.clear();
     faults.clear();
     cutFrom.clear();
     healed++;
@@ -220,5 +223,18 @@ public final class MachinePower {
     world.counters().count("false readings");
     machine.note("its BMC falsely reports off to " + from);
     return Reply.FALSELY_OFF;
+  }
+
+  /** Fails or repairs one of several devices that switch this host. */
+  public void silence(DeviceId device, boolean isSilent) {
+    if (isSilent) {
+      silent.add(device);
+    } else {
+      silent.remove(device);
+    }
+  }
+
+  boolean isSilent(DeviceId device) {
+    return silent.contains(device);
   }
 }

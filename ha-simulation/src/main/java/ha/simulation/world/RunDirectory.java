@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * The notes that outlive a daemon but not a reboot. They follow the rules of the daemon's {@code
- * OperationJournal}, {@code ArrivalJournal}, {@code StartParameters} and {@code LastManMarker}.
+ * OperationJournal}, {@code ArrivalJournal}, {@code StartParameters} and {@code BootMarker}.
  */
 final class RunDirectory {
   private final Map<ResourceId, InterruptedOperation> unfinished = new TreeMap<>();
@@ -31,7 +31,11 @@ final class RunDirectory {
   private final Set<ResourceId> arriving = new TreeSet<>();
   private Optional<LastMan> lastMan = Optional.empty();
 
+  /** Whether the list of volumes that are written alone has changed since this boot. */
+  boolean wroteAlone;
+
   void clear() {
+    wroteAlone = false;
     parameters.clear();
     lastMan = Optional.empty();
     unfinished.clear();

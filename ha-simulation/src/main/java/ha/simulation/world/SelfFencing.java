@@ -12,6 +12,7 @@ import ha.daemon.selffence.WatchdogPromise;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.definition.Definitions;
+import ha.model.ledger.FenceDiskAccess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -34,6 +35,8 @@ final class SelfFencing {
   private final NodeWatchdog watchdog;
   private final Incarnation first;
   private boolean watchesDisk;
+  private boolean registered;
+  private Optional<String> reportedAccess = Optional.empty();
   private Optional<MonoTime> diskRead = Optional.empty();
   private Optional<String> message = Optional.empty();
   private Optional<Duration> reported = Optional.empty();
@@ -71,6 +74,7 @@ final class SelfFencing {
         message = Optional.of("a reset message is on the disk");
       }
       if (watchdog.isRunning()) {
+        registered = true;
         disk.promise(
             machine.name(), new SharedDisk.Promise(first, daemon.life(), watchdog.timeout()));
       }
@@ -87,7 +91,14 @@ final class SelfFencing {
             || diskRead.filter(at -> now.before(at.plus(SharedDisk.LOSS_TIMEOUT))).isPresent();
     watchdog.tick(
         now,
-        new WatchdogFacts(core.mayAct(now), holding(core), readable, core.fenceOrdered(), message));
+        new WatchdogFacts(
+            core.mayKeepResources(now), holding(core), readable, core.fenceOrdered(), message));
+    Optional<String> access =
+        Optional.of(FenceDiskAccess.of(readable && registered).name()).filter(_ -> watchesDisk);
+    if (!access.equals(reportedAccess)) {
+      reportedAccess = access;
+      daemon.deliver(new CoreEvent.AttributeSet(FenceDiskAccess.ATTRIBUTE, access));
+    }
     Optional<Duration> within = watchdog.resetWithin();
     if (!within.equals(reported)) {
       reported = within;

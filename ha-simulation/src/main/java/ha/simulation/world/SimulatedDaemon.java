@@ -107,6 +107,9 @@ public final class SimulatedDaemon {
     machine.note("daemon starts as life " + life);
     world.counters().count("daemon starts");
     world.observer().born(this);
+    if (machine.runDirectory().wroteAlone) {
+      deliver(new CoreEvent.ForAgreement(new AgreementEvent.WrittenAloneIsCurrent()));
+    }
     if (disk.hasCurrentLastMan()) {
       deliver(new CoreEvent.ForAgreement(new AgreementEvent.LastManIsCurrent()));
     }

@@ -79,6 +79,10 @@ final class SimulatedDisk {
       lastMan = meta.lastMan();
       daemon.machine().runDirectory().storing(lastMan);
     }
+    if (effect.write() instanceof DiskWrite.SaveMeta(Meta meta)
+        && !meta.writtenAlone().equals(store.durable().meta().writtenAlone())) {
+      daemon.machine().runDirectory().wroteAlone = true;
+    }
     try {
       store.perform(effect.write());
       if (!world.has(Weakness.DISK_ANSWERS_EARLY)) {

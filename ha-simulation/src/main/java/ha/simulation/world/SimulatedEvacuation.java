@@ -14,6 +14,7 @@ import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEvent;
 import ha.membership.agreement.Build;
 import ha.model.ResourceId;
+import ha.model.definition.HangingDiskTimeout;
 import ha.model.definition.UplinkSettings;
 import ha.model.hardware.HardwareSettings;
 import ha.model.hardware.SensorReading;
@@ -45,6 +46,7 @@ final class SimulatedEvacuation {
 
   static void startIfEnabled(SimulatedDaemon daemon) {
     if (HardwareSettings.of(daemon.definitions()).evacuation()
+        || HangingDiskTimeout.of(daemon.definitions()).isPresent()
         || UplinkSettings.areSetIn(daemon.definitions())) {
       SimulatedEvacuation evacuation = new SimulatedEvacuation(daemon);
       daemon.world().machines().forEach(host -> evacuation.publish(host, Source.BMC, List.of()));

@@ -111,6 +111,15 @@ final class SimulatedFencing {
     if (order.mode() != FenceMode.ON) {
       world.observer().fenceOrdered(daemon, order.node());
     }
+    List<List<FenceDevice>> usable =
+        levels(order.node()).stream()
+            .filter(level -> order.mayUse(level, daemon.definitions()))
+            .map(List::<FenceDevice>copyOf)
+            .toList();
+    if (usable.isEmpty()) {
+      progress(order.request(), new FenceProgress.Failed("", "no usable fence device"));
+      return;
+    }
     step(
         new FenceEvent.Requested(
             order.request(),
@@ -118,7 +127,7 @@ final class SimulatedFencing {
                 order.node(),
                 order.incarnation(),
                 order.mode(),
-                levels(order.node()).stream().map(List::<FenceDevice>copyOf).toList(),
+                usable,
                 order.delay(),
                 order.turns(),
                 TIMEOUT.plus(order.delay()),
@@ -212,7 +221,11 @@ final class SimulatedFencing {
                 ? new BmcCall(daemon, call, fencer)
                 : new ResetCall(daemon, call, fencer, device, resets);
         calls.put(call.number(), begun);
-        begun.begin();
+        if (world.machine(call.target().node()).bmc().isSilent(device.id())) {
+          daemon.later(call.within(), () -> begun.end(Cause.UNREACHABLE, "no answer"));
+        } else {
+          begun.begin();
+        }
       }
       case FenceEffect.AbortCall(long call, String why) ->
           call(call).ifPresent(c -> c.end(Cause.FAILED, why));

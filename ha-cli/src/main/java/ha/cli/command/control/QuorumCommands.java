@@ -3,13 +3,14 @@ package ha.cli.command.control;
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
+import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.api.RequestError;
-import ha.api.TakeoverStatus;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.drbd.DrbdResolveCommand;
 import ha.cli.command.support.RequestOptions;
 import ha.cli.command.support.RequestRunner;
 import ha.cli.command.support.Verdict;
@@ -18,7 +19,9 @@ import ha.cli.text.Line;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.ResourceId;
 import ha.model.message.Fix;
+import ha.model.snapshot.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +74,8 @@ public record QuorumCommands(Context context) {
       name = "force",
       aliases = "lead-alone",
       description =
-          "Force quorum on this node after you have verified that the other node is powered off.")
+          "Continue on this server after you have verified that the other one is powered off. Works"
+              + " in every state, and first shows what each volume can lose.")
   private final class Force implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
@@ -90,11 +94,17 @@ public record QuorumCommands(Context context) {
                 + " really running, data can be destroyed.")
     private boolean ignorePowerState;
 
+    @Option(
+        names = "--accept-data-loss",
+        description = "Also start the volumes whose copy on this server is marked as outdated.")
+    private boolean acceptDataLoss;
+
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
       RequestRunner runner = new RequestRunner(context, options);
-      ClusterStatus status = runner.session().status();
-      if (status.quorum().held()) {
+      Session session = runner.session();
+      ClusterStatus status = session.status();
+      if (status.quorum().held() && !waitsForOwner(status)) {
         throw new CommandFailure(
             Kind.REFUSED,
             RequestError.QUORUM_ALREADY_HELD,
@@ -104,52 +114,74 @@ public record QuorumCommands(Context context) {
       List<NodeName> vouched = off.isEmpty() ? askWhichAreOff(runner, status) : List.copyOf(off);
       String names = Phrases.list(vouched);
       String reason = runner.requiredReason("how you verified that " + names + " is off");
-      String late =
-          status
-              .quorum()
-              .takeover()
-              .flatMap(TakeoverStatus::possibleLoss)
-              .map(loss -> " The takeover window has ended: " + loss + ".")
-              .orElse("");
       runner.confirm(
-          List.of(
-              "The status reports: " + status.quorum().reason() + ".",
-              status.answeredBy()
-                  + " will become the leader and start every resource that it can run.",
-              "Newer configuration or data that exists only on "
-                  + names
-                  + " will be ignored."
-                  + late,
-              "If "
-                  + names
-                  + " kept running after "
-                  + status.answeredBy()
-                  + " went down, VMs and volumes lose everything that was written since then.",
-              "If "
-                  + names
-                  + " is still running, both nodes will write to the same disks and data will be"
-                  + " lost.",
-              "Later, boot "
-                  + names
-                  + " only while "
-                  + status.answeredBy()
-                  + " is running and all cables are connected. Otherwise it may start its old"
-                  + " data."),
+          consequences(status, names, VolumeRisks.of(session, status)),
           "Are you sure that " + names + " is powered off?");
-      return runner.carryOut(
-          new Order.LeadAloneOrder(
-              vouched, reason, Optional.of(true).filter(_ -> ignorePowerState)),
-          after ->
-              new Verdict(
-                  after.quorum().held(),
-                  after.quorum().held()
-                      ? after.answeredBy() + " is the leader"
-                      : "no quorum: " + after.quorum().reason()));
+      Optional<Boolean> ignore = Optional.of(true).filter(_ -> ignorePowerState);
+      int result =
+          runner.carryOut(
+              status.quorum().held()
+                  ? new Order.FenceConfirmOrder(
+                      vouched.getFirst(), reason, Optional.empty(), ignore)
+                  : new Order.LeadAloneOrder(vouched, reason, ignore),
+              after ->
+                  new Verdict(
+                      after.quorum().held(),
+                      after.quorum().held()
+                          ? after.answeredBy() + " is the leader"
+                          : "no quorum: " + after.quorum().reason()));
+      // A replica that was in use during a crash gets its mark only now.
+      if (result == ExitCode.OK
+          && options.waits()
+          && (acceptDataLoss || (runner.canAsk() && !options.yes()))) {
+        for (ResourceId volume : VolumeRisks.of(session, session.status()).outdated()) {
+          new DrbdResolveCommand(context).keep(volume, status.answeredBy(), runner, reason);
+        }
+      }
+      return result;
+    }
+
+    /** The last server can have quorum, and still wait for a fence or for newer data. */
+    private boolean waitsForOwner(ClusterStatus status) {
+      List<NodeStatus> others =
+          status.nodes().stream()
+              .filter(node ->
+                  !node.name().equals(status.answeredBy())
+                      && !status.witnesses().contains(node.name()))
+              .toList();
+      if (others.size() != 1 || !off.equals(List.of(others.getFirst().name()))) { return false; }
+NodeStatus peer = others.getFirst();
+boolean knownOff = peer.standing() == Standing.FENCED || (peer.standing() == Standing.LEFT && peer.keeps().isEmpty());
+return knownOff ? acceptDataLoss : peer.standing() != Standing.MEMBER;
+    }
+
+    private static List<String> consequences(
+        ClusterStatus status, String names, VolumeRisks risks) {
+      NodeName here = status.answeredBy();
+      List<String> all = new ArrayList<>();
+      all.add("The status reports: " + status.quorum().reason() + ".");
+      all.add(here + " will become the leader and start every resource that it can run.");
+      all.add("Newer configuration or data that exists only on " + names + " will be ignored.");
+      all.addAll(risks.sentences(names));
+      all.add(
+          "If "
+              + names
+              + " is still running, both nodes will write to the same disks and data will be"
+              + " lost.");
+      all.add(
+          "Later, boot "
+              + names
+              + " only while "
+              + here
+              + " is running and all cables are connected. Otherwise it may start its old data.");
+      return all;
     }
 
     private List<NodeName> askWhichAreOff(RequestRunner runner, ClusterStatus status) {
       List<NodeName> waited =
-          status.quorum().waiting().map(ClusterStatus.Waiting::nodes).orElse(List.of());
+          status.quorum().waiting().map(ClusterStatus.Waiting::nodes).orElse(List.of()).stream()
+              .filter(node -> !status.witnesses().contains(node))
+              .toList();
       String names = String.join(",", waited.stream().map(NodeName::value).toList());
       String typed =
           runner.canAsk()

@@ -64,9 +64,20 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     this.context = context;
   }
 
+  /** Runs the command as a step of another one. */
+  public int keep(ResourceId volume, NodeName node, RequestRunner runner, String reason)
+      throws InterruptedException {
+    resource = volume;
+    keep = node;
+    return run(runner, reason);
+  }
+
   @Override
   public Integer call() throws InterruptedException {
-    RequestRunner runner = new RequestRunner(context, options);
+    return run(new RequestRunner(context, options), options.reason());
+  }
+
+  private int run(RequestRunner runner, String why) throws InterruptedException {
     Session session = runner.session();
     NodeName here = session.here();
     List<Replica> sides =
@@ -75,7 +86,7 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     Replica own = side(sides, here);
     side(sides, keep);
     if (here.equals(keep)) {
-      return keepOurs(runner, own, sides);
+      return keepOurs(runner, own, sides, why);
     }
     if (own.isPrimary()) {
       throw refused(
@@ -105,7 +116,7 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private int keepOurs(RequestRunner runner, Replica own, List<Replica> sides)
+  private int keepOurs(RequestRunner runner, Replica own, List<Replica> sides, String reason)
       throws InterruptedException {
     Session session = runner.session();
     ClusterStatus status = session.status();
@@ -144,7 +155,7 @@ public final class DrbdResolveCommand implements Callable<Integer> {
       runner.confirm(loss, "Continue with the data on " + keep + "?");
     }
     String device = own.device();
-    session.order(new Order.ReplicaCurrentOrder(resource, keep, options.reason()));
+    session.order(new Order.ReplicaCurrentOrder(resource, keep, reason));
     Drbdadm drbdadm = new Drbdadm(context);
     connect(drbdadm, device);
     if (outdated) {

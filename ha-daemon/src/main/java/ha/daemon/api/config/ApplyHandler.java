@@ -22,8 +22,11 @@ import ha.model.ResourceId;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.HangingDiskTimeout;
 import ha.model.definition.MigrationSettings;
+import ha.model.definition.NfsShare;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.RestartGraceSettings;
 import ha.model.definition.ResyncRates;
@@ -42,6 +45,7 @@ import ha.model.yaml.syntax.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -282,8 +286,21 @@ public final class ApplyHandler {
     }
   }
 
-  private static void requireWitnessFormat(ApiView s, Definitions next) throws Refusal {
+  private static void requireFencingFormat(ApiView s, Definitions next) throws Refusal {
     requireFormat(Build.SINGLE_FAILURES, AutomaticWatchdogs.areSetIn(next), "'auto-timeout'", s);
+    requireFormat(
+        Build.LAST_SERVER,
+        next.fenceDevices().values().stream()
+            .filter(device -> device.has(DeviceTrait.MESSAGE_DISK))
+            .flatMap(device -> device.parameters().keySet().stream())
+            .anyMatch(Set.of(NfsShare.PARAMETER, AutomaticWatchdogs.PARAMETER)::contains),
+        "a fence disk with 'nfs' or 'auto-timeout'",
+        s);
+    requireFormat(
+        Build.LAST_SERVER,
+        next.clusterOption(HangingDiskTimeout.KEY).isPresent(),
+        "'" + HangingDiskTimeout.KEY + "'",
+        s);
     long linkCounts =
         next.nodes().values().stream()
             .filter(NodeDefinition::hasLinks)
@@ -342,7 +359,7 @@ public final class ApplyHandler {
         MigrationSettings.areSetIn(next),
         "'private-migration-network' or 'migration-bandwidth'",
         s);
-    requireWitnessFormat(s, next);
+    requireFencingFormat(s, next);
     requireFormat(Build.SINGLE_FAILURES, next.backup().isPresent(), "'backup'", s);
     requireFormat(
         Build.SINGLE_FAILURES,

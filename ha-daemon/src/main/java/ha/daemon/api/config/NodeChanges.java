@@ -99,8 +99,16 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
             .orElseGet(TreeSet::new);
     Electorate before = Electorate.of(now);
     Electorate after = Electorate.of(next);
-    if (here.size() == 1 && before.otherBesideWitness(here.first()).isPresent()) {
-      requireSurvivorKeepsQuorum(before.equals(after));
+    // With a suspended witness, the quorum of the only server depends on its last-man record.
+    boolean suspended = situation.quorum().total() < before.votesOfAll();
+    List<NodeName> servers =
+        here.stream().filter(node -> !suspended || !before.isWitness(node)).toList();
+    if (servers.size() == 1 && before.otherBesideWitness(servers.getFirst()).isPresent()) {
+      requireSurvivorKeepsQuorum(
+          before.otherServer(servers.getFirst()).equals(after.otherServer(servers.getFirst()))
+              || (here.size() > 1
+                  && after.otherServer(servers.getFirst()).isEmpty()
+                  && after.hasQuorum(here, _ -> false)));
       return;
     }
     // A lone leader keeps its last-man status as long as its peer is unchanged.

@@ -21,6 +21,7 @@ import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
+import ha.model.definition.HangingDiskTimeout;
 import ha.model.definition.UplinkSettings;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.ClusterUplinks;
@@ -29,6 +30,7 @@ import ha.model.ledger.OperatorOverride.Move;
 import ha.model.message.Described;
 import ha.model.message.Fix;
 import ha.model.outage.Outage;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -108,6 +110,10 @@ final class EvacuationRound {
             }
           });
     }
+    HangingDisks disks = new HangingDisks(view, definitions);
+    HangingDiskTimeout.of(definitions)
+        .ifPresent(
+            timeout -> disks.nodes().forEach(node -> leaveHangingDisk(disks, node, timeout)));
     for (NodeName node : health.nodes().keySet()) {
       if (health.settings().evacuation()
           && !health.faults(node).isEmpty()
@@ -159,7 +165,8 @@ final class EvacuationRound {
   }
 
   private boolean isRepaired(ResourceId vm, NodeName node) {
-    return uplinks.on(node).lost(vm).isEmpty()
+    return !HangingDisks.areReportedIn(view.record())
+        && uplinks.on(node).lost(vm).isEmpty()
         && (!health.settings().evacuation() || timers.staysHealthy(node));
   }
 
@@ -228,6 +235,46 @@ final class EvacuationRound {
     return tryToMove(
             check, source, targets, new EvacuationCause(why, since, uplinkSettings.cooldown()))
         .map(EvacuationBlocked::reason);
+  }
+
+  /** Migrates the VMs that still work, and then requests the fence that restarts the others. */
+  private void leaveHangingDisk(HangingDisks disks, NodeName source, Duration timeout) {
+    Optional<String> objection = disks.objection(source, decider);
+    if (objection.isPresent()) {
+      stranded.add(new EvacuationNoTarget(source, objection.get()));
+      return;
+    }
+    pending.add(
+        new EvacuationPending(
+            source,
+            "when its disk has hung for "
+                + Durations.text(timeout)
+                + ", the VMs that still work are migrated and the server is fenced"));
+    if (!timers.keepsHanging(source, timeout)) {
+      return;
+    }
+    List<NodeName> targets =
+        view.reports().keySet().stream()
+            .filter(node -> !node.equals(source) && !definitions.witnesses().contains(node))
+            .toList();
+    List<EvacuationBlocked> left = new ArrayList<>();
+    var cause =
+        new EvacuationCause(
+            "a disk of " + source + " hangs",
+            view.at().minus(timeout),
+            health.settings().cooldown());
+    for (MigrationCheck vm : vms) {
+      if (isIdle() && vm.runsOn(source) && !disks.isFrozen(vm.vm().id(), source)) {
+        tryToMove(vm, source, targets, cause).ifPresent(left::add);
+      }
+    }
+    // A VM that was merely idle can hang during its migration.
+    boolean stuck =
+        timers.keepsHanging(source, timeout.multipliedBy(2))
+            && timers.isStuck(disks.migrationProgress(source), timeout);
+    if (isIdle() || stuck) {
+      entries.addAll(disks.fence(source, left));
+    }
   }
 
   private void evacuate(NodeName source, EvacuationStatus previous) {

@@ -54,6 +54,7 @@ public final class Evacuator {
     HealthComparison health = HealthComparison.of(view, HardwareSettings.of(definitions));
     timers.observe(health, now);
     timers.observeUplinks(ClusterUplinks.of(view.record()), UplinkSettings.of(definitions));
+    timers.observeDisks(new HangingDisks(view, definitions));
     EvacuationRound round = new EvacuationRound(view, health, timers, decider, preview);
     status = round.run(status);
     return List.of(

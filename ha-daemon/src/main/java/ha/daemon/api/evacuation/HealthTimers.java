@@ -25,6 +25,8 @@ final class HealthTimers {
   private final Map<NodeName, MonoTime> healthy = new HashMap<>();
   private final Map<Route, MonoTime> better = new HashMap<>();
   private final Map<UplinkRoute, MonoTime> connected = new HashMap<>();
+  private final Map<NodeName, MonoTime> hanging = new HashMap<>();
+  private final Map<List<?>, MonoTime> withoutProgress = new HashMap<>();
   private Duration uplinkDelay = Duration.ZERO;
   private MonoTime now = new MonoTime(0);
   private Duration delay = Duration.ZERO;
@@ -94,5 +96,20 @@ final class HealthTimers {
 
   boolean staysBetter(NodeName source, NodeName target) {
     return hasLasted(better, new Route(source, target));
+  }
+
+  /** Call this after {@link #observe}. */
+  void observeDisks(HangingDisks disks) {
+    List<NodeName> nodes = disks.nodes();
+    update(hanging, nodes);
+    update(withoutProgress, nodes.stream().<List<?>>map(disks::migrationProgress).toList());
+  }
+
+  boolean keepsHanging(NodeName node, Duration timeout) {
+    return now.since(hanging.getOrDefault(node, now)).compareTo(timeout) >= 0;
+  }
+
+  boolean isStuck(List<?> progress, Duration timeout) {
+    return now.since(withoutProgress.getOrDefault(progress, now)).compareTo(timeout) >= 0;
   }
 }

@@ -6,16 +6,27 @@ import ha.api.TakeoverStatus;
 import ha.daemon.api.view.ApiView;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.ledger.OutdatedCause;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers DRBD's fence-peer handler without a leader, after the takeover window (ADR 11). */
+/** Answers the requests about replicas that this node's own records decide (ADR 11 and 13). */
 public final class WritingAlone {
   private WritingAlone() {}
 
   /** Empty unless this node has durably recorded that it writes the device without that peer. */
   public static Optional<FencePeerAnswer> answer(
       ApiView view, NodeName askedAt, FencePeerRequest request) {
+    if (request.peer().equals(view.self())
+        && request.cause().equals(Optional.of(OutdatedCause.UNCLEAN_STOP))
+        && view.intactVolumes().stream()
+            .anyMatch(volume -> request.device().equals(Optional.of(volume.value())))) {
+      return Optional.of(
+          new FencePeerAnswer(
+              FencePeerAnswer.Word.WAIT,
+              0,
+              "no mark is needed: the replica was disconnected before the reset"));
+    }
     if (!askedAt.equals(view.self()) || request.device().isEmpty() || request.cause().isPresent()) {
       return Optional.empty();
     }

@@ -113,4 +113,12 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
                 situation.at(), node, fact.incarnation(), "", author, reason)),
         author + " confirmed that " + node + " is off");
   }
+
+  /** Whether these nodes are only the lost peer of a server that leads with the witness. */
+  boolean awaitsFenceOf(List<NodeName> nodes) {
+    return Electorate.of(definitions)
+        .otherServer(situation.self())
+        .filter(peer -> nodes.equals(List.of(peer)) && situation.standing(peer) == Standing.LOST)
+        .isPresent();
+  }
 }

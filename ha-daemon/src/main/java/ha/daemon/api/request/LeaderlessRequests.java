@@ -16,7 +16,6 @@ import ha.membership.agreement.Build;
 import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
 import ha.model.Phrases;
-import ha.model.definition.DeviceTrait;
 import ha.model.message.Fix;
 import ha.model.message.ProblemKind;
 import ha.model.plan.PlannedAction.FenceMode;
@@ -55,7 +54,6 @@ public record LeaderlessRequests(ApiView situation, String author) {
     };
   }
 
-  /** A self-fencing device proves nothing about a peer that may have quorum. */
   public static boolean canFence(NodeName node, ApiView view) {
     return view.quorum()
             .waiting()
@@ -64,20 +62,22 @@ public record LeaderlessRequests(ApiView situation, String author) {
             .filter(problem -> FENCEABLE.stream().anyMatch(problem::is))
             .isPresent()
         && new PeerFencing(view.definitions(), view.record(), view.at()).refusal().isEmpty()
-        && view.definitions()
-            .filter(d ->
-                d.fenceDevices().values().stream()
-                    .noneMatch(device -> device.has(DeviceTrait.SELF_FENCING)))
-            .flatMap(d -> Electorate.of(d).otherOfTwo(view.self()))
-            .equals(Optional.of(node));
+        && onlyOtherVoter(view).equals(Optional.of(node));
+  }
+
+  /** The total leaves out the vote of a suspended witness. */
+  private static Optional<NodeName> onlyOtherVoter(ApiView view) {
+    return view.definitions()
+        .map(Electorate::of)
+        .map(all -> view.quorum().total() < all.votesOfAll() ? all.withoutWitnessVote() : all)
+        .flatMap(voters -> voters.otherOfTwo(view.self()));
   }
 
   /** Only the survivor of two voters can record a confirmation, by the term that it then opens. */
   private CallResult confirm(Order.FenceConfirmOrder order) throws Refusal {
     NodeName node = order.node();
     ApiEffect confirmation = vouch(node, order.reason());
-    Optional<NodeName> peer =
-        situation.definitions().flatMap(d -> Electorate.of(d).otherOfTwo(situation.self()));
+    Optional<NodeName> peer = onlyOtherVoter(situation);
     if (situation.definitions().isPresent() && !peer.equals(Optional.of(node))) {
       throw new Refusal(
           Kind.NO_QUORUM,
@@ -96,7 +96,14 @@ public record LeaderlessRequests(ApiView situation, String author) {
           Kind.REFUSED,
           RequestError.DATA_LOSS_NOT_ACCEPTED,
           node + " may have continued alone: " + loss.get(),
-          TakeoverProblems.afterExpiry(node).toArray(Fix[]::new));
+          TakeoverProblems.afterExpiry(
+                  node,
+                  Fix.hactl("fence", "confirm", node, "--accept-data-loss", "--reason", "REASON")
+                      .after(
+                          "to take over anyway, make sure that "
+                              + node
+                              + " is powered off, then run"))
+              .toArray(Fix[]::new));
     }
     return new CallResult.Leaderless(
         List.of(confirmation), author + " confirmed that " + node + " is off");
@@ -106,7 +113,6 @@ public record LeaderlessRequests(ApiView situation, String author) {
     Optional<Electorate> electorate = situation.definitions().map(Electorate::of);
     if (electorate.isPresent()
         && electorate.get().otherOfTwo(situation.self()).isEmpty()
-        && !waitsForPeer()
         && !canBecomeSurvivor()) {
       throw new Refusal(
           Kind.REFUSED,
@@ -190,15 +196,6 @@ public record LeaderlessRequests(ApiView situation, String author) {
             .filter(d -> d.cluster().lastMan())
             .flatMap(d -> Electorate.of(d).otherBesideWitness(situation.self()))
             .isPresent();
-  }
-
-  private boolean waitsForPeer() {
-    return situation
-        .quorum()
-        .waiting()
-        .flatMap(Waiting::problem)
-        .filter(problem -> problem.is(QuorumProblems.WaitingForPeer.class))
-        .isPresent();
   }
 
   private Optional<List<NodeName>> waitedFor() {

@@ -127,6 +127,8 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       }
       case Order.FenceConfirmOrder o -> fencing().confirm(node(o.node()), o.reason());
       case Order.CancelOrder o -> new CancelHandler(situation, definitions, author).cancel(o);
+      case Order.LeadAloneOrder o when fencing().awaitsFenceOf(o.off()) ->
+          fencing().confirm(o.off().getFirst(), o.reason());
       case Order.LeadAloneOrder ignored ->
           throw new Refusal(
               Kind.REFUSED,

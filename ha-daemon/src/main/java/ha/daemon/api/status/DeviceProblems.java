@@ -113,4 +113,24 @@ public interface DeviceProblems {
                   .formatted(Durations.text(needed), node)));
     }
   }
+
+  /** A node cannot be fenced through its fence disk. */
+  record FenceDiskUnreadable(NodeName node) implements ProblemKind {
+    @Override
+    public String text() {
+      return node + " cannot read its fence disk";
+    }
+
+    @Override
+    public String next() {
+      return "until it can, a server that loses power together with its BMC does not fail over";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.run("journalctl", "-u", "had", "-g", "fence disk")
+              .after("check the NAS or disk; for the cause, run on " + node));
+    }
+  }
 }

@@ -14,6 +14,7 @@ import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.PairTopology;
 import ha.model.message.Fix;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem.Severity;
@@ -178,7 +179,11 @@ public record FenceView(ApiView situation, Definitions definitions) {
     if (fencing) {
       return StatusProblem.of(Severity.ERROR, node, kind)
           .withTimes(since, Optional.empty())
-          .withFixes(List.of(QuorumProblems.confirmOff(node)));
+          .withFixes(
+              List.of(
+                  situation.definitions().filter(PairTopology::isPair).isPresent()
+                      ? QuorumProblems.forceQuorum(node)
+                      : QuorumProblems.confirmOff(node)));
     }
     return StatusProblem.of(Severity.WARNING, node, kind)
         .withTimes(since, Optional.of(check.at().plus(FenceCheckResult.AGAIN_AFTER_FAILURE)))

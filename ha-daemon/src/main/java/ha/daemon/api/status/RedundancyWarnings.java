@@ -22,6 +22,7 @@ import ha.model.definition.NodeDefinition;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.history.OperationOutcome;
+import ha.model.ledger.FenceDiskAccess;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.OwedPower;
 import ha.model.message.ProblemKind;
@@ -62,6 +63,12 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
       definitions.resources().values().stream()
           .flatMap(r -> unpromoted(r).stream())
           .forEach(found::add);
+      situation.reports().keySet().stream()
+          .filter(node -> FenceDiskAccess.UNREADABLE.isReportedBy(node, situation.record()))
+          .forEach(node ->
+              found.add(
+                  StatusProblem.of(
+                      Severity.WARNING, node, new DeviceProblems.FenceDiskUnreadable(node))));
       found.addAll(unsuitableNodes());
       found.addAll(DuplicateHostUuid.in(situation));
     }

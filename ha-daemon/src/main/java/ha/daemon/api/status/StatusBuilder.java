@@ -394,6 +394,7 @@ public record StatusBuilder(ApiView situation) {
   }
 
   private static boolean confirmsOff(List<Fix> fixes) {
-    return fixes.stream().anyMatch(fix -> fix.isHactl("fence", "confirm"));
+    return fixes.stream()
+        .anyMatch(fix -> fix.isHactl("fence", "confirm") || fix.isHactl("quorum", "force"));
   }
 }

@@ -13,6 +13,7 @@ import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.NodeReport;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.event.NodeEvents;
@@ -61,7 +62,8 @@ public record ApiView(
     int format,
     MetricFacts.Counts counts,
     List<LedgerEntry> unrecorded,
-    Set<NodeName> poweringOn) {
+    Set<NodeName> poweringOn,
+    List<ResourceId> intactVolumes) {
   /** The attribute with a node's installed version, set if it differs from the running one. */
   public static final String INSTALLED = "#installed";
 
@@ -97,7 +99,8 @@ public record ApiView(
         format,
         counts,
         List.of(),
-        Set.of());
+        Set.of(),
+        List.of());
   }
 
   /**

@@ -10,11 +10,9 @@ import java.util.List;
 /** The states of one of two nodes after {@code takeover-window} has ended. */
 public interface TakeoverProblems {
   /** The ways to start the volumes of a peer that may have written alone. */
-  static List<Fix> afterExpiry(NodeName peer) {
+  static List<Fix> afterExpiry(NodeName peer, Fix takeover) {
     return List.of(
-        Fix.advice("start " + peer + " or repair the network; no data is lost"),
-        Fix.hactl("fence", "confirm", peer, "--accept-data-loss", "--reason", "REASON")
-            .after("to take over anyway, make sure that " + peer + " is powered off, then run"));
+        Fix.advice("start " + peer + " or repair the network; no data is lost"), takeover);
   }
 
   /** This node has resumed its writes, but has no quorum. */
@@ -28,7 +26,7 @@ public interface TakeoverProblems {
 
     @Override
     public String next() {
-      return "running resources continue, but none is started or restarted until %s rejoins or is confirmed off"
+      return "the VMs on these volumes are kept running, but nothing else is started until %s rejoins or is confirmed off"
           .formatted(peer);
     }
 

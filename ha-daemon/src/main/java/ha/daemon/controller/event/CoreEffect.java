@@ -6,6 +6,7 @@ import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.CallResult;
 import ha.daemon.call.Lane;
+import ha.fencing.device.FenceDevice;
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -15,6 +16,7 @@ import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.Turns;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.plan.PlannedAction.FenceMode;
@@ -22,6 +24,7 @@ import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -68,8 +71,33 @@ public sealed interface CoreEffect {
       FenceMode mode,
       Duration delay,
       Turns turns,
-      String reason)
+      String reason,
+      boolean selfFencing)
       implements OfController {
+    public Fence(
+        long request,
+        NodeName node,
+        Incarnation incarnation,
+        FenceMode mode,
+        Duration delay,
+        Turns turns,
+        String reason) {
+      this(request, node, incarnation, mode, delay, turns, reason, true);
+    }
+
+    public Fence withoutSelfFencing() {
+      return new Fence(request, node, incarnation, mode, delay, turns, reason, false);
+    }
+
+    /** Whether this fence may use a level with these devices. */
+    public boolean mayUse(List<? extends FenceDevice> level, Definitions definitions) {
+      return selfFencing
+          || mode == FenceMode.ON
+          || level.stream()
+              .map(device -> definitions.fenceDevices().get(device.id()))
+              .noneMatch(device -> device != null && device.has(DeviceTrait.SELF_FENCING));
+    }
+
     /** A fence without delay, for use when there is no fence race. */
     public static Fence now(
         long request, NodeName node, Incarnation incarnation, FenceMode mode, String reason) {

@@ -467,7 +467,7 @@ final class Execution {
         || servers.keySet().stream().anyMatch(this::isChanging)
         || (node.equals(self)
             && Electorate.of(view.definitions())
-                .otherOfTwo(self)
+                .otherServer(self)
                 .filter(peer -> members.containsKey(peer))
                 .isPresent());
   }

@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,10 @@ public final class LocalNode {
   private final SortedSet<ResourceId> forgotten = new TreeSet<>();
 
   private final Map<String, InFlight> inFlight = new LinkedHashMap<>();
+
+  /** The recurring monitor that was the last command for each resource, even if it was canceled. */
+  private final Map<ResourceId, PlannedAction.Operation> lastMonitors = new TreeMap<>();
+
   private final LinkedHashSet<String> known = new LinkedHashSet<>();
   private final Deque<Change> unacknowledged = new ArrayDeque<>();
   private final LocalAttributes attributes = new LocalAttributes();
@@ -265,7 +270,17 @@ public final class LocalNode {
     changed(new Change.OperationEnded(++version, Optional.of(command.commandId()), never), step);
   }
 
-  /** Runs a probe, demotion or stop while there is no leader. */
+  /** Removes and returns the monitors that were canceled for an operation that has not followed. */
+  List<PlannedAction.Operation> takeCanceledMonitors() {
+    List<PlannedAction.Operation> canceled =
+        lastMonitors.values().stream()
+            .filter(monitor ->
+                history.monitors(monitor.resource()).isEmpty() && !operations().contains(monitor))
+            .toList();
+    lastMonitors.values().removeAll(canceled);
+    return canceled;
+  }
+
   void runWithoutLeader(PlannedAction.Operation action, Step step) {
     retreats++;
     begin("retreat." + incarnation + "." + retreats, action, true, step);
@@ -273,6 +288,11 @@ public final class LocalNode {
 
   private void begin(
       String operationId, PlannedAction.Operation action, boolean withoutLeader, Step step) {
+    if (!action.interval().isZero()) {
+      lastMonitors.put(action.resource(), action);
+    } else if (!action.operation().equals("notify")) {
+      lastMonitors.remove(action.resource());
+    }
     inFlight.put(operationId, new InFlight(operationId, term, step.wall(), action));
     step.add(
         new CoreEffect.RunAgent(new OperationRequest(operationId, term, action, withoutLeader)));

@@ -8,7 +8,6 @@ import ha.daemon.controller.plan.NoQuorumPolicy;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.daemon.controller.plan.PreparedPlan;
 import ha.daemon.controller.plan.SnapshotBuilder;
-import ha.daemon.controller.plan.Transition;
 import ha.daemon.controller.plan.UnfinishedVms;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.state.Now;
@@ -89,7 +88,9 @@ public final class StopWithoutLeader {
     boolean wanted =
         leavesNow(local, step)
             || (isOverdue(view, step.mono())
-                && (local.isLeaving() || NoQuorumPolicy.releasesResources(view.definitions())));
+                && (local.isLeaving()
+                    || (!step.now().tieBreakerSuspended()
+                        && NoQuorumPolicy.releasesResources(view.definitions()))));
     if (!wanted || left || !local.isIdle() || step.mono().before(nextLook)) {
       return;
     }
@@ -125,7 +126,8 @@ public final class StopWithoutLeader {
     }
   }
 
-  private boolean isOverdue(ControllerView view, MonoTime now) {
+  /** Whether an election or a fence would have ended by now. */
+  public boolean isOverdue(ControllerView view, MonoTime now) {
     if (since.isEmpty() || !view.isDefined()) {
       return false;
     }
@@ -157,7 +159,8 @@ public final class StopWithoutLeader {
   }
 
   private void continuePlan(LocalNode local, NodeName self, PreparedPlan plan, Step step) {
-    List<PlannedAction.Operation> next = firstSteps(plan, self);
+    List<PlannedAction.Operation> next =
+        plan.firstOperations(self).stream().filter(StopWithoutLeader::isSafe).toList();
     next.forEach(action -> {
       step.log("without quorum: " + action.operation() + " " + action.resource());
       local.runWithoutLeader(action, step);
@@ -165,32 +168,6 @@ public final class StopWithoutLeader {
     if (next.isEmpty()) {
       nothingToDo(local, step);
     }
-  }
-
-  /** The probes, stops and demotions that are ready. Later plans contain the remaining ones. */
-  private static List<PlannedAction.Operation> firstSteps(PreparedPlan plan, NodeName self) {
-    Transition transition = new Transition(plan);
-    List<PlannedAction.Operation> found = new ArrayList<>();
-    boolean progressed = true;
-    while (progressed) {
-      progressed = false;
-      for (int index : transition.ready().stream().toArray()) {
-        switch (transition.action(index)) {
-          // No plan remembers a notification, so it would block the stop in every new plan.
-          case PlannedAction.Operation o when !o.operation().equals("notify") -> {
-            transition.running(index);
-            if (o.node().equals(self) && isSafe(o)) {
-              found.add(o);
-            }
-          }
-          case PlannedAction ignored -> {
-            transition.done(index);
-            progressed = true;
-          }
-        }
-      }
-    }
-    return found;
   }
 
   private static boolean isSafe(PlannedAction.Operation action) {

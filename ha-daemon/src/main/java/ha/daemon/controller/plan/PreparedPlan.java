@@ -222,4 +222,32 @@ public final class PreparedPlan {
   public boolean mayEnableMigration() {
     return mayEnableMigration;
   }
+
+  /**
+   * The node's operations that wait for no other operation. Later plans contain the remaining ones.
+   */
+  public List<PlannedAction.Operation> firstOperations(NodeName node) {
+    Transition transition = new Transition(this);
+    List<PlannedAction.Operation> found = new ArrayList<>();
+    boolean progressed = true;
+    while (progressed) {
+      progressed = false;
+      for (int index : transition.ready().stream().toArray()) {
+        switch (transition.action(index)) {
+          // No plan remembers a notification, so it would block its operation in every new plan.
+          case PlannedAction.Operation o when !o.operation().equals("notify") -> {
+            transition.running(index);
+            if (o.node().equals(node)) {
+              found.add(o);
+            }
+          }
+          case PlannedAction ignored -> {
+            transition.done(index);
+            progressed = true;
+          }
+        }
+      }
+    }
+    return found;
+  }
 }

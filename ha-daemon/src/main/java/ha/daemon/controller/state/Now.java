@@ -2,7 +2,9 @@ package ha.daemon.controller.state;
 
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -15,11 +17,18 @@ import java.util.Set;
  * @param pledged whether the leader of a current or imminent term relies on the state that this
  *     node reported in its promise
  * @param restarting the nodes whose crashed daemon still has time to restart
+ * @param ownVolumes the volumes that this node may start and promote without quorum
  */
 public record Now(
-    MonoTime mono, Instant wall, boolean mayAct, boolean pledged, Set<NodeName> restarting) {
+    MonoTime mono,
+    Instant wall,
+    boolean mayAct,
+    boolean pledged,
+    Set<NodeName> restarting,
+    boolean tieBreakerSuspended,
+    List<ResourceId> ownVolumes) {
   /** A moment at which no daemon is restarting. */
   public Now(MonoTime mono, Instant wall, boolean mayAct, boolean pledged) {
-    this(mono, wall, mayAct, pledged, Set.of());
+    this(mono, wall, mayAct, pledged, Set.of(), false, List.of());
   }
 }

@@ -271,4 +271,13 @@ public record ClusterFacts(
                 && one.instances().stream()
                     .anyMatch(instance -> instance.id().base().equals(resource.base())));
   }
+
+  @Override
+  public boolean isIsolated() {
+    return ask(Endpoints.STATUS)
+        .filter(status -> status.witnesses().size() == 1)
+        .map(ClusterStatus::quorum)
+        .filter(quorum -> !quorum.held() && quorum.votes() == 1 && quorum.total() == 3)
+        .isPresent();
+  }
 }

@@ -326,7 +326,10 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   public void fence(CoreEffect.Fence order) {
     identities.store().observe(cluster.get());
     Devices present = devices;
-    List<List<FenceDevice>> usable = present.levels(order.node());
+    List<List<FenceDevice>> usable =
+        present.levels(order.node()).stream()
+            .filter(level -> order.mayUse(level, present.definitions().orElseThrow()))
+            .toList();
     List<List<FenceDevice>> levels = present.readings().believed(order.node(), usable);
     if (levels.isEmpty()) {
       String why =

@@ -5,6 +5,7 @@ import ha.api.Endpoints;
 import ha.api.OrderRequest;
 import ha.api.PlanSummary;
 import ha.daemon.api.evacuation.Evacuator;
+import ha.daemon.api.evacuation.HangingDisks;
 import ha.daemon.api.status.EvacuationStatus;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
@@ -50,6 +51,7 @@ final class EvacuationWatch {
   // Used by the core thread.
   private Position seen = Position.START;
   private boolean uplinkLost;
+  private boolean diskHangs;
 
   EvacuationWatch(NodeName self, Loop loop, DaemonTasks tasks) {
     this.task = tasks.onRequest("evacuation", Urgency.URGENT, this::check);
@@ -69,7 +71,8 @@ final class EvacuationWatch {
   void changed(CoreSnapshot state, boolean monitoring) {
     boolean urgent = followUplinks(state.record());
     boolean before = needed;
-    needed = state.leading() && (monitoring || uplinkLost || hasOverrides(state.record()));
+    needed =
+        state.leading() && (monitoring || uplinkLost || diskHangs || hasOverrides(state.record()));
     if (needed != before || (needed && urgent)) {
       task.runSoon();
     }
@@ -81,6 +84,7 @@ final class EvacuationWatch {
       return false;
     }
     seen = record.position();
+    diskHangs = HangingDisks.areReportedIn(record);
     boolean before = uplinkLost;
     uplinkLost = ClusterUplinks.hasLoss(record);
     return before || uplinkLost;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class LastManMarkerTest {
+final class BootMarkerTest {
   private static final Optional<LastMan> RECORD =
       Optional.of(
           new LastMan(
@@ -22,21 +22,21 @@ final class LastManMarkerTest {
 
   @Test
   void aRecordIsCurrentForTheNextDaemonOfTheSameBoot() {
-    new LastManMarker(run, Optional.empty()).update(RECORD);
-    assertThat(new LastManMarker(run, RECORD).isCurrent()).isTrue();
+    new BootMarker(run.resolve("last-man"), Optional.empty()).update(RECORD);
+    assertThat(new BootMarker(run.resolve("last-man"), RECORD).isCurrent()).isTrue();
   }
 
   @Test
   void clearedAndRestoredRecordIsNotCurrent() {
-    LastManMarker marker = new LastManMarker(run, Optional.empty());
+    BootMarker marker = new BootMarker(run.resolve("last-man"), Optional.empty());
     marker.update(RECORD);
     marker.update(Optional.empty());
-    assertThat(new LastManMarker(run, RECORD).isCurrent()).isFalse();
+    assertThat(new BootMarker(run.resolve("last-man"), RECORD).isCurrent()).isFalse();
   }
 
   @Test
   void aRecordFromBeforeTheBootDoesNotBecomeCurrentByRestartingTheDaemon() {
-    new LastManMarker(run, RECORD).update(RECORD);
-    assertThat(new LastManMarker(run, RECORD).isCurrent()).isFalse();
+    new BootMarker(run.resolve("last-man"), RECORD).update(RECORD);
+    assertThat(new BootMarker(run.resolve("last-man"), RECORD).isCurrent()).isFalse();
   }
 }

@@ -12,6 +12,7 @@ import ha.model.definition.DeviceTrait;
 import ha.model.snapshot.Standing;
 import ha.setup.ClusterYaml;
 import ha.setup.Dialogue;
+import ha.setup.NasTieBreaker;
 import ha.setup.SetupFailure;
 import ha.setup.WatchdogLevel;
 import ha.setup.WitnessAdmission;
@@ -21,8 +22,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
-/** Brings a witness and the watchdogs into service. Each step can be repeated. */
-record WitnessCompletion(Context context, Dialogue dialogue, ClusterYaml cluster) {
+/** Brings a witness or a NAS and the watchdogs into service. Each step can be repeated. */
+record TieBreakerSetup(Context context, Dialogue dialogue, ClusterYaml cluster) {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
@@ -42,7 +43,7 @@ record WitnessCompletion(Context context, Dialogue dialogue, ClusterYaml cluster
     String name = admission.applicant().facts().name();
     try {
       admission.admit();
-      if (!await(name + " is online", WitnessCompletion::hasOnlineWitness)) {
+      if (!await(name + " is online", TieBreakerSetup::hasOnlineWitness)) {
         throw new SetupFailure(
             SetupCode.CLUSTER_NOT_FORMED,
             "the witness " + name + " did not come online",
@@ -65,15 +66,38 @@ record WitnessCompletion(Context context, Dialogue dialogue, ClusterYaml cluster
     if (!text.equals(before)) {
       cluster.write(text, "fence by watchdog if the BMC does not answer");
     }
-    if (!await("the servers have armed their watchdogs", status -> unarmed(status).isEmpty())) {
+    if (!await(
+        "the servers have armed their watchdogs",
+        status -> unarmed(status, DeviceTrait.WATCHDOG).isEmpty())) {
       throw new SetupFailure(
           SetupCode.WATCHDOG_UNAVAILABLE,
           "no watchdog is armed on "
-              + Phrases.all(unarmed(new Session(context).status()))
+              + Phrases.all(unarmed(new Session(context).status(), DeviceTrait.WATCHDOG))
               + ", so a power loss there still needs 'hactl fence confirm'",
           "fix the cause that 'journalctl -u had -g watchdog' shows there; then run: hactl init"
               + " --witness");
     }
+    reportReady();
+  }
+
+  /** Adds the fence disk, and waits until each server can fence the other one through it. */
+  void useNas(NasTieBreaker nas) throws SetupFailure {
+    nas.addTo(cluster, context.now());
+    if (!await(
+        "the servers have mounted the share and armed their watchdogs",
+        status -> unarmed(status, DeviceTrait.MESSAGE_DISK).isEmpty())) {
+      throw new SetupFailure(
+          SetupCode.NAS_UNUSABLE,
+          "a server cannot use "
+              + nas.share()
+              + " or its watchdog, so a power loss still needs a person",
+          "on both servers, fix the cause that journalctl -u had -g 'fence disk|watchdog' shows;"
+              + " then repeat the command");
+    }
+    reportReady();
+  }
+
+  private void reportReady() {
     if (new Session(context)
         .status().nodes().stream().allMatch(n -> n.standing() == Standing.MEMBER)) {
       dialogue.well(
@@ -84,7 +108,7 @@ record WitnessCompletion(Context context, Dialogue dialogue, ClusterYaml cluster
   }
 
   /** A lone server has no peer that could check its devices. */
-  private static List<NodeName> unarmed(ClusterStatus status) {
+  private static List<NodeName> unarmed(ClusterStatus status, DeviceTrait kind) {
     List<NodeStatus> servers =
         status.nodes().stream()
             .filter(node ->
@@ -95,7 +119,7 @@ record WitnessCompletion(Context context, Dialogue dialogue, ClusterYaml cluster
             servers.size() > 1
                 && node.fenceDevices().stream()
                     .noneMatch(device ->
-                        DeviceTrait.WATCHDOG.appliesTo(device.agent())
+                        kind.appliesTo(device.agent())
                             && device.state() == NodeStatus.CheckState.OK))
         .map(NodeStatus::name)
         .toList();

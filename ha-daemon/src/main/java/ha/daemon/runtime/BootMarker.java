@@ -1,6 +1,5 @@
 package ha.daemon.runtime;
 
-import ha.membership.ledger.LastMan;
 import ha.model.json.Json;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;
@@ -11,20 +10,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A copy of the last-man record in the run directory, which survives neither a reboot nor a
- * restore. If the two match, a daemon has written the record since this boot and it is current.
+ * A copy of a stored record in the run directory, which survives neither a reboot nor a restore. If
+ * the two match, a daemon has written the record since this boot and it is current.
  */
-final class LastManMarker {
-  private static final Logger LOG = LoggerFactory.getLogger(LastManMarker.class);
+final class BootMarker {
+  private static final Logger LOG = LoggerFactory.getLogger(BootMarker.class);
 
   private final Path file;
-  private Optional<LastMan> stored;
+  private Optional<?> stored;
 
   /**
    * @param stored the record that the state directory holds at startup
    */
-  LastManMarker(Path runDirectory, Optional<LastMan> stored) {
-    this.file = runDirectory.resolve("last-man");
+  BootMarker(Path file, Optional<?> stored) {
+    this.file = file;
     this.stored = stored;
   }
 
@@ -38,7 +37,7 @@ final class LastManMarker {
   }
 
   /** Call this before the record is stored, so that a crash cannot leave a stale copy. */
-  void update(Optional<LastMan> next) {
+  void update(Optional<?> next) {
     if (next.equals(stored)) {
       return;
     }

@@ -1,0 +1,91 @@
+package ha.setup;
+
+import ha.agents.filesystem.NfsMount;
+import ha.fencing.disk.FenceDisk;
+import ha.model.definition.Definitions;
+import ha.model.definition.NfsShare;
+import ha.model.definition.PairTopology;
+import ha.setup.preflight.SetupCode;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Creates a fence disk on an NFS share, and makes it the last fencing level. It can be repeated.
+ */
+public record NasTieBreaker(NfsShare share, NfsMount mount) {
+  private static final Duration LOSS_TIMEOUT = Duration.ofSeconds(5);
+
+  public static NasTieBreaker on(String share) throws SetupFailure {
+    return new NasTieBreaker(
+        NfsShare.parse(share)
+            .orElseThrow(() ->
+                new SetupFailure(
+                    SetupCode.ANSWER_INVALID,
+                    "'" + share + "' is not an NFS share",
+                    "use --nas " + NfsShare.EXPECTED)),
+        NfsMount.system());
+  }
+
+  public void addTo(ClusterYaml cluster, Instant now) throws SetupFailure {
+    String before = cluster.read();
+    Definitions definitions = NodeAdmission.read(before);
+    if (definitions.fenceDevices().values().stream()
+        .anyMatch(device -> NfsShare.of(device).equals(Optional.of(share)))) {
+      return;
+    }
+    requireSuitable(definitions);
+    // Two clusters with the same name may use one share.
+    String name = "ha-fence-" + UUID.randomUUID().toString().substring(0, 8);
+    String after = WatchdogLevel.addTo(before, share, name);
+    try {
+      Path file =
+          Files.createFile(
+              mount.ensure(share).resolve(name),
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      FenceDisk.create(
+          file,
+          definitions.cluster().name(),
+          List.copyOf(definitions.nodes().keySet()),
+          LOSS_TIMEOUT,
+          now);
+    } catch (IOException e) {
+      throw new SetupFailure(
+          SetupCode.NAS_UNUSABLE,
+          "cannot create a file on "
+              + share
+              + ": "
+              + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage()),
+          "export the directory to both servers with write access, and repeat the command");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new SetupFailure(
+          SetupCode.NAS_UNUSABLE, "the setup was interrupted", "repeat the command");
+    }
+    cluster.write(after, "fence through the NAS if the BMC does not answer");
+  }
+
+  private void requireSuitable(Definitions definitions) throws SetupFailure {
+    if (PairTopology.fallback(definitions) == PairTopology.Fallback.TIE_BREAKER) {
+      throw new SetupFailure(
+          SetupCode.ANSWER_INVALID,
+          "the cluster already has a witness, a watchdog level or a fence disk",
+          "to replace it, first remove it with: hactl config edit");
+    }
+    if (definitions.nodes().values().stream()
+        .anyMatch(node ->
+            node.links().contains(share.host()) || node.name().value().equals(share.host()))) {
+      throw new SetupFailure(
+          SetupCode.ANSWER_INVALID,
+          share.host() + " is one of the servers, so it cannot decide between them",
+          "use a NAS that runs on neither server");
+    }
+  }
+}

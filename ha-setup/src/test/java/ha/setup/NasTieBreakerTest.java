@@ -1,0 +1,106 @@
+package ha.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.agents.command.CommandOutcome;
+import ha.agents.filesystem.NfsMount;
+import ha.fencing.disk.DiskDeviceFactory;
+import ha.fencing.disk.FenceDisk;
+import ha.model.DeviceId;
+import ha.model.NodeName;
+import ha.model.definition.AutomaticWatchdogs;
+import ha.model.definition.Definitions;
+import ha.model.definition.NfsShare;
+import ha.setup.preflight.PreflightIssue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class NasTieBreakerTest implements ClusterYaml {
+  private static final NfsShare SHARE = new NfsShare("127.0.0.9", "/volume1/my cluster");
+  private static final String PAIR =
+"""
+cluster: {name: test}
+nodes:
+  alice: {links: [127.0.0.1], fence: [pdu]}
+  bob: {links: [127.0.0.2], fence: [pdu]}
+fence-devices:
+  pdu: {agent: fence_dummy}
+""";
+
+  @TempDir Path root;
+  private String yaml = PAIR;
+
+  @Test
+  void setsUpAShareThatHasOnlyVersion4Once() throws Exception {
+    NasTieBreaker nas = serving("vers=4");
+    nas.addTo(this, Instant.EPOCH);
+    String first = yaml;
+    nas.addTo(this, Instant.EPOCH);
+    assertThat(yaml).isEqualTo(first).contains("[[pdu], [nas]]");
+    Definitions definitions = NodeAdmission.read(yaml);
+    assertThat(AutomaticWatchdogs.timeout(definitions, new NodeName("bob"))).isPresent();
+    Path file =
+        DiskDeviceFactory.path(
+                Objects.requireNonNull(definitions.fenceDevices().get(new DeviceId("nas"))))
+            .orElseThrow();
+    assertThat(FenceDisk.isPrepared(root.resolve(file.toString().substring(1)))).isTrue();
+  }
+
+  @Test
+  void aFailedMountChangesNothing() throws Exception {
+    NasTieBreaker nas = serving("vers=2");
+    assertThatThrownBy(() -> nas.addTo(this, Instant.EPOCH))
+        .hasMessageContaining("Protocol not supported");
+    assertThat(yaml).isEqualTo(PAIR);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/mnt/nas", "nas:volume", "-o:/x", "nas:/a\"b"})
+  void refusesOtherText(String text) {
+    assertThatThrownBy(() -> NasTieBreaker.on(text)).hasMessageContaining("is not an NFS share");
+  }
+
+  private NasTieBreaker serving(String version) throws IOException {
+    Files.createFile(Files.createDirectories(root.resolve("proc/self")).resolve("mounts"));
+    Files.createFile(Files.createDirectories(root.resolve("sbin")).resolve("mount.nfs"));
+    return new NasTieBreaker(
+        SHARE,
+        new NfsMount(
+            root,
+            (command, _) ->
+                command.arguments().toString().contains(version)
+                    ? new CommandOutcome.Exited(0, "", Duration.ZERO)
+                    : new CommandOutcome.Exited(
+                        32, "mount.nfs: Protocol not supported\n", Duration.ZERO)));
+  }
+
+  @Override
+  public String read() {
+    return yaml;
+  }
+
+  @Override
+  public void write(String text, String why) {
+    yaml = text;
+  }
+
+  @Override
+  public List<PreflightIssue> against(String node) {
+    return List.of();
+  }
+
+  @Override
+  public boolean inForce() {
+    return true;
+  }
+}

@@ -1,0 +1,260 @@
+package ha.simulation;
+
+import ha.api.Order;
+import ha.model.key.Spelling;
+import ha.simulation.cluster.VolumeWorkload;
+import ha.simulation.fault.Injector;
+import ha.simulation.time.Dice;
+import ha.simulation.world.Machine;
+import ha.simulation.world.MachinePower;
+import ha.simulation.world.World;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Plays one random sequence of faults on a plain pair and on a pair with an added device, and
+ * reports an outage that only the second one has. The manual's page on limits states each
+ * exception.
+ */
+final class PairComparison {
+  private static final int STEPS = 4;
+
+  /** Seconds. Both clusters have reacted to any fault after this time. */
+  private static final int REACTION = 150;
+
+  private static final int PLAIN_REACTION = 75;
+  private static final int WATCHDOG = 32;
+
+  /** Failures that are at most this many seconds apart count as simultaneous. */
+  private static final int TOGETHER = 8;
+
+  private enum Step {
+    DIES,
+    MAINS,
+    HANGS,
+    SHUTS_DOWN,
+    REBOOTS,
+    DAEMON_CRASHES,
+    SLOW_DISK,
+    BMC_DIES,
+    LAN_CABLE,
+    SWITCH,
+    SPLIT,
+    SWITCH_WORK,
+    VM_CRASHES,
+    OWNER_FORCES,
+    REPAIR
+  }
+
+  private final long seed;
+  private final Dice dice;
+  private final TwoServers plain;
+  private final TwoServers extended;
+  private final List<String> story = new ArrayList<>();
+  private boolean split;
+
+  PairComparison(long seed, Variant variant, boolean traced) {
+    this.seed = seed;
+    this.dice = new Dice(seed);
+    AddedDevice added =
+        dice.pick(
+            List.of(
+                AddedDevice.WITNESS,
+                AddedDevice.WITNESS,
+                AddedDevice.FENCE_DISK,
+                AddedDevice.OUTLET));
+    story.add(added.name());
+    plain = new TwoServers(AddedDevice.NONE, "", List.of(VolumeWorkload.VM), seed, variant, traced);
+    extended = new TwoServers(added, "", List.of(VolumeWorkload.VM), seed, variant, traced);
+  }
+
+  Run run() {
+    try (plain;
+        extended) {
+      for (int step = 0;
+          step < STEPS && !plain.pacer.isStopped() && !extended.pacer.isStopped();
+          step++) {
+        disturbDevice();
+        play(dice.pick(List.of(Step.values())), dice.chance(0.3));
+      }
+    }
+    TwoServers shown = plain.pacer.isStopped() ? plain : extended;
+    World world = shown.world;
+    return new Run(
+        seed,
+        world.machines().size(),
+        shown.pacer.verdict().violation(),
+        world.trace().hash(),
+        world.timeline().sequence(),
+        world.timeline().now(),
+        Duration.ZERO,
+        world.counters(),
+        List.of(),
+        world.trace().lines());
+  }
+
+  private void disturbDevice() {
+    plain.stopped = false;
+    extended.stopped = false;
+    if (dice.chance(0.5)) {
+      return;
+    }
+    boolean works = dice.chance(0.4);
+    Duration delay = works && dice.chance(0.5) ? dice.millis(500, 9000) : Duration.ZERO;
+    note(works ? "device restarts with a disk delay of " + delay : "device dies");
+    extended.setDeviceWorks(false);
+    if (extended.added == AddedDevice.WITNESS) {
+      extended.witness().setDiskDelay(delay);
+    }
+    pass(TOGETHER);
+    extended.setDeviceWorks(works);
+    pass(works ? TOGETHER + dice.below(10) : 0);
+  }
+
+  private void play(Step step, boolean onActive) {
+    if (extended.writers().isEmpty()) {
+      report("the VM does not write");
+      return;
+    }
+    note(step + (onActive ? " of the active server" : " of the idle server"));
+    extended.world.counters().count(Injector.COUNTER_PREFIX + Spelling.of(step));
+    Machine active = extended.writers().getFirst();
+    Duration span = dice.millis(200, 1500);
+    for (TwoServers pair : List.of(plain, extended)) {
+      pair.writers().stream()
+          .findFirst()
+          .ifPresent(writer -> inject(pair, step, onActive ? writer : pair.peerOf(writer), span));
+    }
+    split |= step == Step.SPLIT;
+    pass(WATCHDOG);
+    for (int second = WATCHDOG;
+        second < (plain.writers().isEmpty() ? PLAIN_REACTION : REACTION)
+            && (plain.writers().isEmpty() || extended.writers().isEmpty());
+        second++) {
+      pass(1);
+    }
+    if (!plain.writers().isEmpty() && extended.writers().isEmpty()) {
+      report("the VM does not write");
+    } else if (!plain.stopped
+        && !plain.writers().isEmpty()
+        && extended.stopped
+        && !isFailoverOfIsolatedServer(active)) {
+      report("the VM was stopped");
+    }
+    if (plain.writers().isEmpty() || !shape(plain).equals(shape(extended))) {
+      note("repair");
+      repair(plain);
+      repair(extended);
+    }
+  }
+
+  /** The added device has fenced a server that was cut off, which is its purpose. */
+  private boolean isFailoverOfIsolatedServer(Machine active) {
+    return split
+        && !extended.writers().contains(active)
+        && !extended.peerOf(active).bmc().answers(active);
+  }
+
+  /** Later faults are comparable only if the same parts work in both clusters. */
+  private static List<Boolean> shape(TwoServers pair) {
+    return pair.writers().stream()
+        .flatMap(active -> {
+          Machine idle = pair.peerOf(active);
+          return Stream.of(
+              idle.isPowered(), idle.bmc().answers(active), active.bmc().answers(idle));
+        })
+        .toList();
+  }
+
+  private void inject(TwoServers pair, Step step, Machine server, Duration span) {
+    switch (step) {
+      case DIES -> server.breakDown();
+      case MAINS -> pair.loseMains(server);
+      case HANGS -> server.freeze(Duration.ofDays(1));
+      case SHUTS_DOWN -> pair.tryShutDown(server);
+      case REBOOTS -> {
+        pair.tryShutDown(server);
+        pair.boot(server);
+      }
+      case DAEMON_CRASHES -> server.killDaemon(span.multipliedBy(4));
+      case SLOW_DISK -> server.setDiskDelay(span.dividedBy(3));
+      case BMC_DIES -> server.bmc().fail(MachinePower.Fault.DEAD, Long.MAX_VALUE);
+      case LAN_CABLE -> pair.unplugLan(server);
+      case SWITCH -> pair.servers().forEach(pair::unplugLan);
+      case SPLIT -> pair.split();
+      case SWITCH_WORK -> workOnSwitch(pair, server);
+      case VM_CRASHES -> pair.writers().forEach(writer -> writer.kill(VolumeWorkload.VM.user()));
+      case OWNER_FORCES -> force(pair, server);
+      case REPAIR -> repair(pair);
+    }
+  }
+
+  /** The manual's procedure for a cluster without a direct cable. */
+  private void workOnSwitch(TwoServers pair, Machine server) {
+    repair(pair);
+    pair.send(
+        server,
+        new Order.MaintenanceOrder(
+            Optional.empty(), Optional.empty(), true, Optional.empty(), "new switch"));
+    pair.pass(2);
+    pair.servers().forEach(pair::unplugLan);
+    pair.split();
+    pair.pass(WATCHDOG);
+    repair(pair);
+  }
+
+  /** The owner pulls the plug, and then runs {@code hactl quorum force} on the other server. */
+  private static void force(TwoServers pair, Machine off) {
+    Machine last = pair.peerOf(off);
+boolean current = pair.writers().contains(last) || pair.world.volumes().getFirst().servers().getFirst().replica().isInSync();
+pair.loseMains(off);
+if (!current) { return; // The owner does not accept a loss.
+}
+    pair.pass(TOGETHER);
+    pair.world.observer().vouched(off);
+    pair.send(
+        last,
+        new ServiceCheck(pair.world).leader().isPresent()
+            ? new Order.FenceConfirmOrder(off.name(), "unplugged")
+            : new Order.LeadAloneOrder(List.of(off.name()), "unplugged"));
+  }
+
+  private void repair(TwoServers pair) {
+    split = false;
+    pair.repairNetwork();
+    pair.setDeviceWorks(true);
+    for (Machine machine : pair.world.machines()) {
+      machine.bmc().heal();
+      machine.unfreeze();
+      machine.setDiskDelay(Duration.ZERO);
+      pair.world.observer().poweredOnByHand(machine);
+      pair.boot(machine);
+    }
+    ServiceCheck health = new ServiceCheck(pair.world);
+    for (int round = 0; round < REACTION / TOGETHER && health.whyNotWell().isPresent(); round++) {
+      pair.operators.tidyUp(pair.world.machine(round % 2));
+      pair.pass(TOGETHER);
+    }
+    pair.pacer.require(Simulation.LIVENESS, "all was repaired: " + story, health::whyNotWell);
+  }
+
+  private void pass(int seconds) {
+    plain.pass(seconds);
+    extended.pass(seconds);
+  }
+
+  private void note(String text) {
+    story.add(text);
+    extended.world.trace().detail("story", text);
+  }
+
+  private void report(String outage) {
+    extended
+        .pacer
+        .verdict()
+        .report("ADDED_DEVICE", outage + ", unlike in the plain pair: " + story);
+  }
+}
