@@ -23,12 +23,13 @@ class FailureTableTest(unittest.TestCase):
 
     def test_rows_are_selected_by_whole_components(self) -> None:
         self.assertEqual(["pair/daemon/idle", "pair/daemon/active"], [str(row) for row in select("pair/daemon")])
-        self.assertEqual(["pair", "witness", "pacemaker"], [row.setup for row in select("*/mains/idle")])
+        self.assertEqual(["pair", "nas", "witness", "pacemaker"], [row.setup for row in select("*/mains/idle")])
         self.assertEqual([], select("pair/disk") + select("pair/lan/idle/more") + select(""))
 
     def test_only_the_documented_cases_may_wait(self) -> None:
         self.assertFalse(check("pair/mains/active", Outcome.WAIT))
-        self.assertFalse(check("witness/disk-hang/active", Outcome.WAIT, problems=["writes-frozen"]))
+        self.assertFalse(check("witness/disk-hang/active", Outcome.RESTART, problems=["writes-frozen"]))
+        self.assertTrue(check("witness/disk-hang/active", Outcome.RESTART))
         for name in ("pair/mains/idle", "witness/mains/active", "witness/disk-hang/active"):
             self.assertTrue(check(name, Outcome.WAIT), name)
 

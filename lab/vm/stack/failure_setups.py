@@ -1,4 +1,4 @@
-"""Creates the clusters of the scenario single-failures: a pair, a pair with a witness, and Pacemaker."""
+"""Creates the clusters of the scenario single-failures: a pair, a pair with a NAS or a witness, and Pacemaker."""
 
 from stack import layout, pacemaker, stock
 from stack.lab import DETECTION, EMULATION
@@ -9,18 +9,36 @@ from stack.volume_faults import PATIENCE, is_healthy
 from stack.xen_tutorial import VM
 
 PACEMAKER_PACKAGES = "pacemaker pacemaker-cli-utils corosync resource-agents fence-agents-ipmilan ipmitool"
-SETUPS = ("pair", "witness", "pacemaker")
+SETUPS = ("pair", "nas", "witness", "pacemaker")
+EXPORT = "/srv/cluster"
 MARKER = "single-failures-setup"
 VM_SIZE = "--memory 64M --cpus 1 --disk 128M"  # The memory determines the duration of a migration.
 DEFAULT_TOKEN_MS = 3000
 
 
 def create_pair(lab: StockLab) -> None:
-    lab.boot_fresh_hosts()
+    lab.boot_fresh_hosts(before_boot=lambda node: node.add_packages(stock.IMAGES / "nfs-client"))
     init_and_join(lab)
     options = f"--image /mnt/tiny.qcow2 {VM_SIZE} --hypervisor qemu --disk /dev/vda --no-cloud-init"
     lab.hactl(lab.alice, f"vm create {VM} {options}", PATIENCE)
     lab.wait(f"{VM} writes and its volume is in sync", lambda: is_healthy(lab), PATIENCE, pause=2)
+
+
+def add_nas(lab: StockLab) -> None:
+    """The third host runs Debian's NFS server, with its default of mapping root to nobody."""
+    export = f"install -d -o nobody {EXPORT}; echo '{EXPORT} 10.0.0.0/16(rw,no_subtree_check)' >/etc/exports"
+    lab.witness.fresh_disks()
+    lab.witness.add_packages(stock.IMAGES / "nfs-server", export)
+    lab.boot([lab.witness])
+    lab.witness.must("systemctl start nfs-server", PATIENCE)
+    lab.alice.must("hactl config show >without-nas.yaml")
+    lab.say(lab.alice.must(f"hactl init --nas 10.0.0.{lab.witness.number}:{EXPORT}", 300))
+    lab.witness.must("sync")
+
+
+def remove_nas(lab: StockLab) -> None:
+    lab.alice.must("hactl apply without-nas.yaml --yes", PATIENCE)
+    lab.witness.stop()
 
 
 def add_witness(lab: StockLab) -> None:
@@ -71,11 +89,13 @@ def prepare(lab: StockLab, setup: str, default_timeouts: bool) -> None:
     if running is None or running == "pacemaker" or SETUPS.index(running) > SETUPS.index(setup):
         create_pair(lab)
         running = "pair"
+    if running == "nas" and setup != running:
+        remove_nas(lab)
     if setup == "pacemaker":
         switch_to_pacemaker(lab, default_timeouts)
     else:
         if setup != running:
-            add_witness(lab)
+            (add_nas if setup == "nas" else add_witness)(lab)
         set_timing(lab, "" if default_timeouts else ", ".join(EMULATION))
     lab.alice.must(f"printf '{wanted}' >{MARKER}")
     lab.together(lambda node: node.must("sync"))

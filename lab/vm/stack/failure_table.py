@@ -32,23 +32,32 @@ class Row(NamedTuple):
         return "/".join(filter(None, self))
 
     def required(self) -> Outcome:
+        if self.part == "power-dip":
+            return Outcome.RESTART
         if self.role != "active":
             return Outcome.CONTINUE
-        if self.part == "disk-hang" or (self.setup, self.part) == ("pair", "mains"):
+        if (self.setup, self.part) == ("pair", "mains"):
             return Outcome.WAIT
-        return Outcome.RESTART if self.part in ("server", "mains") else Outcome.CONTINUE
+        return Outcome.RESTART if self.part in ("server", "mains", "disk-hang") else Outcome.CONTINUE
 
 
 def rows_of(setup: str, *parts: str) -> list[Row]:
-    shared = ("direct", "witness")
+    shared = ("direct", "witness", "nas-reboot", "nas-hang")
     return [Row(setup, part, role) for part in parts for role in ([""] if part in shared else ["idle", "active"])]
 
 
 PARTS = ("daemon", "lan", "mains", "server", "direct", "bmc", "disk-hang", "disk-errors")
+# The idle server loses its mains after the tie-breaker has failed, or while it reboots.
+DOUBLE_FAILURES = ("second-failure", "power-dip")
+UNPREDICTED = (*DOUBLE_FAILURES, "nas-reboot", "nas-hang")
 # Each setup is made from the previous one.
 ROWS = [
     *rows_of("pair", *PARTS),
+    *rows_of("nas", "nas-reboot", "nas-hang", "mains"),
+    Row("nas", "second-failure", "idle"),
     *rows_of("witness", "witness", *PARTS),
+    Row("witness", "second-failure", "idle"),
+    Row("witness", "power-dip", "idle"),
     *rows_of("pacemaker", "daemon", "lan", "corosync", "mains"),
 ]
 
@@ -104,17 +113,19 @@ def violations(row: Row, result: Result) -> list[str]:
     found = []
     if fault.outcome != row.required():
         found.append(f"the outcome is {fault.outcome} instead of {row.required()}")
-    if result.predicted != fault.outcome:
+    if row.part not in UNPREDICTED and result.predicted != fault.outcome:
         found.append(f"doctor predicted {result.predicted}")
-    if row.part == "disk-hang" and fault.outcome == Outcome.WAIT and FROZEN not in result.problems:
+    if (row.part, row.role) == ("disk-hang", "active") and FROZEN not in result.problems:
         found.append(f"the cluster did not report {FROZEN}")
     if fault.outcome == Outcome.CONTINUE and result.timeouts == DEFAULT_TIMEOUTS and fault.write_gap > MAX_FREEZE:
         found.append(f"the writes paused for more than {MAX_FREEZE} s")
     if repair and repair.outcome != Outcome.CONTINUE and (row.part, fault.outcome) != ("mains", Outcome.WAIT):
         found.append(f"the outcome of the repair is {repair.outcome}")
-    is_fenced = (row.part, row.role) == ("daemon", "idle")  # Only a node with VMs gets a grace period.
-    may_reboot = [result.failed_node] if is_fenced or row.part in ("server", "mains", "disk-errors") else []
-    found += [f"{node} was rebooted" for node in result.rebooted if node not in may_reboot]
+    # Only a node with VMs gets a grace period.
+    is_fenced = (row.part, row.role) in (("daemon", "idle"), ("disk-hang", "active"))
+    fails = is_fenced or row.part in ("server", "mains", "disk-errors", "second-failure")
+    if row.part != "power-dip":
+        found += [f"{node} was rebooted" for node in result.rebooted if not fails or node != result.failed_node]
     return found
 
 

@@ -12,6 +12,7 @@ from stack.failure_table import (
     DEFAULT_TIMEOUTS,
     FROZEN,
     ROWS,
+    UNPREDICTED,
     Outcome,
     Phase,
     Result,
@@ -35,6 +36,7 @@ MAX_STEADY_GAP = 2.5
 MIN_OBSERVATION = {"bmc": 10, "disk-errors": 15, "mains": 50}
 DEFAULT_MIN_OBSERVATION = 25
 MAX_OBSERVATION = 120
+MAX_SLOW_RECOVERY = 360  # includes hanging-disk-timeout, or the boot of two hosts
 MAX_PACEMAKER_MOVE = 300  # Its shell agents need minutes on a busy machine, which must not count as waiting.
 
 # The fields that identify a part in doctor's "whatIf".
@@ -79,6 +81,8 @@ class Trial:
         if not self.uses_had:
             return bool(pacemaker.is_idle(self.lab))
         status = self.lab.status()
+        if any(problem.get("code") == "fence-disk-unreadable" for problem in status.get("problems", [])):
+            return False
         return bool(status.get("settled")) and all(
             node["standing"] == "MEMBER" and all(link["state"] == "UP" for link in node["links"])
             for node in status["nodes"]
@@ -90,6 +94,8 @@ class Trial:
     def predict(self, victim: StockMachine, active: StockMachine) -> None:
         status = self.lab.status()
         self.result.leader, self.result.detection = status["leader"], status["detection"]["inForce"]
+        if self.row.part in UNPREDICTED:
+            return
         output = self.lab.nodes[layout.other(active.name)].run("hactl doctor -o json 2>/dev/null")[1]
         (layout.RUN / "doctor.json").write_text(output)
         try:
@@ -108,6 +114,21 @@ class Trial:
             case "mains":
                 wire_bridges.set_bmc(victim.name, reachable=False)
                 victim.lose_power()
+            case "nas-reboot":
+                victim.lose_power()
+                victim.power("on")
+            case "nas-hang":
+                wire_bridges.set_cable(victim.name, "office", plugged=False)
+            case "second-failure":
+                self.lab.witness.lose_power()
+                time.sleep(DEFAULT_MIN_OBSERVATION / 2)
+                wire_bridges.set_bmc(victim.name, reachable=False)
+                victim.lose_power()
+            case "power-dip":
+                wire_bridges.set_bmc(victim.name, reachable=False)
+                self.lab.together(StockMachine.lose_power, [victim, self.lab.witness])
+                time.sleep(DEFAULT_MIN_OBSERVATION)
+                self.lab.witness.power("on")
             case "bmc":
                 wire_bridges.set_bmc(victim.name, reachable=False)
             case "disk-errors":
@@ -149,7 +170,8 @@ class Trial:
     def observe(self, victim: StockMachine, survivor: StockMachine) -> bool:
         """Returns whether the guest works while the fault lasts."""
         is_slow = not self.uses_had and self.row.part != "mains"
-        deadline = time.monotonic() + (MAX_PACEMAKER_MOVE if is_slow else MAX_OBSERVATION)
+        limit = MAX_SLOW_RECOVERY if self.row.part in ("disk-hang", "power-dip") else MAX_OBSERVATION
+        deadline = time.monotonic() + (MAX_PACEMAKER_MOVE if is_slow else limit)
         time.sleep(MIN_OBSERVATION.get(self.row.part, DEFAULT_MIN_OBSERVATION))
         # The guest still works, but the cluster may be about to move it.
         if self.row.part == "disk-errors":
@@ -158,7 +180,9 @@ class Trial:
             self.await_pacemaker(victim)
         awaits_alert = (self.row.part, self.row.role) == ("disk-hang", "active")
         while not self.is_steady():
-            if time.monotonic() > deadline or (awaits_alert and FROZEN in self.problems(survivor)):
+            if awaits_alert and FROZEN not in self.result.problems:
+                self.result.problems = self.problems(survivor)
+            if time.monotonic() > deadline:
                 return self.is_steady(MAX_STEADY_GAP + 1)
             time.sleep(2)
         return True
@@ -169,7 +193,8 @@ class Trial:
         return Phase(outcome, after.node != before.node, *self.gaps(start), round(time.monotonic() - start, 1))
 
     def repair(self) -> None:
-        if self.row.setup == "witness":
+        if self.row.setup in ("witness", "nas"):
+            wire_bridges.set_cable(layout.WITNESS, "office", plugged=True)
             self.lab.witness.power("on")
         if (self.row.setup, self.row.part) == ("pacemaker", "daemon"):
             # The node has lost its promotion score in the CIB, which would distort the next row.
@@ -182,7 +207,8 @@ class Trial:
         lab.wait("the cluster is ready", self.is_ready, 180, pause=2)
         active = lab.nodes[records.latest(VM).node]
         idle = lab.nodes[layout.other(active.name)]
-        victim = lab.witness if self.row.part == "witness" else idle if self.row.role == "idle" else active
+        is_third = self.row.part in ("witness", "nas-reboot", "nas-hang")
+        victim = lab.witness if is_third else idle if self.row.role == "idle" else active
         survivor = idle if victim is active else active
         result.failed_node = victim.name
         if self.uses_had:
@@ -197,7 +223,7 @@ class Trial:
         result.fault = self.phase(start, before, self.observe(victim, survivor))
         before, start = records.latest(VM), time.monotonic()
         result.load_average = round(os.getloadavg()[0], 1)
-        result.problems = self.problems(survivor)
+        result.problems = sorted({*result.problems, *self.problems(survivor)})
 
         self.run.say(f"{result.fault.outcome}; the part is repaired")
         self.repair()
@@ -206,7 +232,7 @@ class Trial:
 
 
 def single_failures(run: TableRun) -> None:
-    """Fails each part in turn: in a pair, with a witness, and under Pacemaker. See --row and --resume."""
+    """Fails each part in turn: in a pair, with a tie-breaker, and under Pacemaker. See --row and --resume."""
     options = run.options
     timeouts = DEFAULT_TIMEOUTS if options.default_timeouts else f"{DETECTION}s"
     table = Table(layout.LAB / "single-failures.json")
