@@ -128,6 +128,10 @@ class Trial:
                 wire_bridges.set_bmc(victim.name, reachable=False)
                 self.lab.together(StockMachine.lose_power, [victim, self.lab.witness])
                 time.sleep(DEFAULT_MIN_OBSERVATION)
+                # The watchdog has fired by now, but User-Mode Linux hangs in a reboot from an interrupt.
+                survivor = self.lab.nodes[layout.other(victim.name)]
+                survivor.lose_power()
+                survivor.power("on")
                 self.lab.witness.power("on")
             case "bmc":
                 wire_bridges.set_bmc(victim.name, reachable=False)

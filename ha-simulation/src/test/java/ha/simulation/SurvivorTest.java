@@ -239,6 +239,7 @@ final class SurvivorTest {
     run.witness.powerOff("lost");
     run.dead.powerOn();
     run.assertRunsOn();
+    run.cluster.world.observer().restored(run.dead); // Forced quorum discards entries too.
     run.force(run.dead, run.survivor);
     run.assertRunsOn(run.dead);
     run.dead.bmc().heal();
