@@ -209,10 +209,13 @@ final class PairComparison {
   /** The owner pulls the plug, and then runs {@code hactl quorum force} on the other server. */
   private static void force(TwoServers pair, Machine off) {
     Machine last = pair.peerOf(off);
-boolean current = pair.writers().contains(last) || pair.world.volumes().getFirst().servers().getFirst().replica().isInSync();
-pair.loseMains(off);
-if (!current) { return; // The owner does not accept a loss.
-}
+    boolean current =
+        pair.writers().contains(last)
+            || pair.world.volumes().getFirst().servers().getFirst().replica().isInSync();
+    pair.loseMains(off);
+    if (!current) {
+      return; // The owner does not accept a loss.
+    }
     pair.pass(TOGETHER);
     pair.world.observer().vouched(off);
     pair.send(

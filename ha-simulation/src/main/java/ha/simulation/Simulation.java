@@ -1,8 +1,8 @@
 package ha.simulation;
-import ha.membership.agreement.WaitReason;
 
 import ha.daemon.controller.state.LeaderView;
 import ha.membership.agreement.Build;
+import ha.membership.agreement.WaitReason;
 import ha.model.ledger.Position;
 import ha.model.plan.Plan;
 import ha.simulation.cluster.Blueprint;
@@ -290,20 +290,23 @@ final class Simulation {
           LIVENESS,
           "all but a dead node was repaired",
           tidying(() ->
-              hasMajority() && !isPlainPair()
-                  ? health.whyNotRunning(Set.of())
-                  : Optional.empty()));
+              hasMajority() && !isPlainPair() ? health.whyNotRunning(Set.of()) : Optional.empty()));
     }
   }
 
   /**
- * With a suspended witness, a server that has restarted must wait for the other server, which may
- * have committed entries alone (S4). The manual states this limit.
- */
-private boolean isPlainPair() {
-return !world.blueprint().definitions().witnesses().isEmpty() && health.hosts().stream().flatMap(host -> host.daemon().stream()).map(daemon -> daemon.core().agreement())
-.anyMatch(agreement -> !agreement.allowsSelfFencing() && agreement.view().waitReason().orElse(null) instanceof WaitReason.PeerUnseen);
-}
+   * With a suspended witness, a server that has restarted must wait for the other server, which may
+   * have committed entries alone (S4). The manual states this limit.
+   */
+  private boolean isPlainPair() {
+    return !world.blueprint().definitions().witnesses().isEmpty()
+        && health.hosts().stream()
+            .flatMap(host -> host.daemon().stream())
+            .map(daemon -> daemon.core().agreement())
+            .anyMatch(agreement ->
+                !agreement.allowsSelfFencing()
+                    && agreement.view().waitReason().orElse(null) instanceof WaitReason.PeerUnseen);
+  }
 
   private boolean hasMajority() {
     return operators.isMajority(

@@ -38,7 +38,16 @@ class ModelsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"Fencing", "Handover", "Leases", "Replicas", "Takeover", "Survivor", "Terms", "TieBreaker"})
+      strings = {
+        "Fencing",
+        "Handover",
+        "Leases",
+        "Replicas",
+        "Takeover",
+        "Survivor",
+        "Terms",
+        "TieBreaker"
+      })
   void everyRuleHasADocumentedVariant(String model) throws IOException {
     String source = Files.readString(Tlc.MODELS.resolve(model + ".tla"));
     List<String> rules = RULE.matcher(source).results().map(rule -> rule.group()).toList();

@@ -149,10 +149,14 @@ public record QuorumCommands(Context context) {
                   !node.name().equals(status.answeredBy())
                       && !status.witnesses().contains(node.name()))
               .toList();
-      if (others.size() != 1 || !off.equals(List.of(others.getFirst().name()))) { return false; }
-NodeStatus peer = others.getFirst();
-boolean knownOff = peer.standing() == Standing.FENCED || (peer.standing() == Standing.LEFT && peer.keeps().isEmpty());
-return knownOff ? acceptDataLoss : peer.standing() != Standing.MEMBER;
+      if (others.size() != 1 || !off.equals(List.of(others.getFirst().name()))) {
+        return false;
+      }
+      NodeStatus peer = others.getFirst();
+      boolean knownOff =
+          peer.standing() == Standing.FENCED
+              || (peer.standing() == Standing.LEFT && peer.keeps().isEmpty());
+      return knownOff ? acceptDataLoss : peer.standing() != Standing.MEMBER;
     }
 
     private static List<String> consequences(

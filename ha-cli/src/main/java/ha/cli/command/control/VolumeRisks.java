@@ -57,7 +57,7 @@ record VolumeRisks(ClusterStatus status, SortedMap<String, List<Replica>> replic
     }
     if (own != null && isOutdated(own)) {
       return "the copy on this server is marked as outdated, and is used only with"
-                 + " --accept-data-loss";
+          + " --accept-data-loss";
     }
     Optional<Instant> since =
         status
