@@ -25,12 +25,13 @@ class WitnessTest {
     String before = cluster.webNode();
     String other = cluster.other(before, witness(cluster)).name();
     long starts = cluster.starts();
+    long fences = cluster.fencings(before) + cluster.fencings(other);
     TestNode witness = cluster.nodes().getLast();
     witness.killDaemon();
 
     cluster.await(before, "two go on", s -> lost(s, witness.name()) && s.settled());
     assertThat(cluster.starts()).isEqualTo(starts);
-    assertThat(cluster.fencings(before) + cluster.fencings(other)).isZero();
+    assertThat(cluster.fencings(before) + cluster.fencings(other)).isEqualTo(fences);
     witness.startDaemon();
     cluster.awaitWhole();
     assertThat(cluster.webNode()).isEqualTo(before);
