@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What each volume loses if the answering server continues without the absent ones. */
+/** The possible data loss of each volume if this server continues without its peer. */
 record VolumeRisks(ClusterStatus status, SortedMap<String, List<Replica>> replicas) {
   static VolumeRisks of(Session session, ClusterStatus status) {
     return new VolumeRisks(
