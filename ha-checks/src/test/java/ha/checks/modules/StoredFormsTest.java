@@ -1,0 +1,71 @@
+package ha.checks.modules;
+import ha.model.json.Json;
+import org.junit.jupiter.api.Test;
+import java.util.TreeSet;
+import java.lang.reflect.ParameterizedType;
+import ha.api.job.JobMessages;
+import java.util.SortedSet;
+import java.util.HashSet;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import java.nio.file.Files;
+import ha.model.backup.BackupManifest;
+import ha.membership.ledger.Meta;
+import ha.api.job.HostInventory;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.lang.reflect.Type;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+/**
+ * Java names become JSON names, so a rename would change the log, the backups or the requests for jobs.
+ * {@code -Drewrite=true} records additions. A released line must never change.
+ */
+final class StoredFormsTest {
+  private static final Path FILE = Path.of("src/test/resources/stored-forms.txt");
+
+  private final Set<Type> seen = new HashSet<>();
+  private final SortedSet<String> lines = new TreeSet<>();
+
+  @Test
+  void everyStoredNameIsRecorded() throws IOException {
+    Stream.of(LedgerEntry.class, ClusterRecord.class, Meta.class, BackupManifest.class,
+        JobMessages.JobSubmission.class, JobMessages.StepReport.class, HostInventory.InventoryQuery.class).forEach(this::describe);
+    assertThat(lines).as("a stored name was changed or removed").containsAll(Files.readAllLines(FILE));
+    if (Boolean.getBoolean("rewrite")) {
+      Files.write(FILE, lines);
+    }
+    assertThat(Files.readAllLines(FILE)).as("record new names with -Drewrite=true").containsAll(lines);
+  }
+
+  private String describe(Type type) {
+    if (type instanceof ParameterizedType generic) {
+      return describe(generic.getRawType())
+          + Stream.of(generic.getActualTypeArguments()).map(this::describe).collect(Collectors.joining(", ", "<", ">"));
+    }
+    Class<?> plain = (Class<?>) type;
+    JsonTypeName renamed = plain.getAnnotation(JsonTypeName.class);
+    String name = renamed == null ? plain.getSimpleName() : renamed.value();
+    if (plain.getName().startsWith("ha.") && seen.add(plain)) {
+      members(plain).forEach(member -> lines.add(name + member));
+    }
+    return name;
+  }
+
+  private Stream<String> members(Class<?> type) {
+    if (type.isEnum()) {
+      return Stream.of(type.getEnumConstants()).map(constant -> " = " + Json.text(constant));
+    } else if (type.isSealed()) {
+      return Stream.of(type.getPermittedSubclasses()).map(subtype -> " = " + describe(subtype));
+    }
+    return Stream.ofNullable(type.getRecordComponents()).flatMap(Stream::of).map(field -> {
+      JsonProperty renamed = field.getAccessor().getAnnotation(JsonProperty.class);
+      return "." + (renamed == null ? field.getName() : renamed.value()) + ": " + describe(field.getGenericType());
+    });
+  }
+}
