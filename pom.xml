@@ -19,7 +19,6 @@
   <modules>
     <module>ha-picocli</module>
     <module>ha-model</module>
-    <module>ha-vm</module>
     <module>ha-posix</module>
     <module>ha-host</module>
     <module>ha-policy-engine</module>
@@ -27,7 +26,10 @@
     <module>ha-agents</module>
     <module>ha-fencing</module>
     <module>ha-api</module>
+    <module>ha-jobs</module>
     <module>ha-storage</module>
+    <module>ha-vm</module>
+    <module>ha-backup</module>
     <module>ha-setup</module>
     <module>ha-console</module>
     <module>ha-daemon</module>
@@ -90,14 +92,16 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>ha</groupId><artifactId>ha-vm</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-policy-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-membership</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-fencing</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ha</groupId><artifactId>ha-jobs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-storage</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ha</groupId><artifactId>ha-vm</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ha</groupId><artifactId>ha-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-setup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-console</artifactId><version>${project.version}</version></dependency>

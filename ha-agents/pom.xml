@@ -16,7 +16,6 @@
 
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>
-    <dependency><groupId>ha</groupId><artifactId>ha-vm</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-host</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

@@ -22,7 +22,10 @@
     <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-host</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-jobs</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-storage</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-vm</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-backup</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-setup</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-console</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>

@@ -8,15 +8,15 @@
   </parent>
   <artifactId>ha-storage</artifactId>
   <name>ha-storage</name>
-  <description>The job runner, and the jobs that create and maintain replicated volumes</description>
+  <description>The jobs that create and maintain replicated volumes</description>
 
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>
-    <dependency><groupId>ha</groupId><artifactId>ha-vm</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-host</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-jobs</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -8,9 +8,17 @@
   </parent>
   <artifactId>ha-vm</artifactId>
   <name>ha-vm</name>
-  <description>Typed VMs and their definitions for libvirt and Xen</description>
+  <description>The jobs for VMs, their images and their snapshots</description>
 
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-host</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-jobs</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-storage</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

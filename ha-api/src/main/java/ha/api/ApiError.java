@@ -91,4 +91,13 @@ public record ApiError(
   public boolean is(Coded other) {
     return code.equals(Optional.of(other.code()));
   }
+
+  /** {@code problem} is a sentence such as "jobs are not supported". */
+  public static ApiError upgradeRequired(String problem) {
+    return of(
+        Kind.REFUSED,
+        RequestError.UPGRADE_REQUIRED,
+        problem + " until every node runs a newer version of the daemon",
+        Fix.hactl("upgrade"));
+  }
 }

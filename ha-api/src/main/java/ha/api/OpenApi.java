@@ -25,7 +25,8 @@ public final class OpenApi {
 
   private final JsonSchemas schemas = new JsonSchemas("#/components/schemas/");
 
-  private record DescribedRoute(
+  /** One operation of the description. */
+  public record DescribedRoute(
       String method,
       String path,
       AccessRole role,
@@ -37,28 +38,23 @@ public final class OpenApi {
 
   private OpenApi() {}
 
-  /**
-   * Generates the description.
-   *
-   * @param forOneNode the endpoints whose URL names a node, even if the request has a body
-   */
-  public static OpenApiDocument generate(List<Endpoint<?, ?>> forOneNode) {
+  public static OpenApiDocument generate(Stream<DescribedRoute> endpoints) {
     return new OpenApi()
         .document(
-            Stream.concat(
-                    Endpoints.ALL.stream().map(e -> described(e, forOneNode.contains(e))),
-                    Stream.of(ConsoleRoute.values()).map(OpenApi::described))
+            Stream.concat(endpoints, Stream.of(ConsoleRoute.values()).map(OpenApi::described))
                 .toList());
   }
 
-  private static DescribedRoute described(Endpoint<?, ?> e, boolean forOneNode) {
+  /** With {@code forOneNode}, the URL names a node, even if the request has a body. */
+  public static DescribedRoute described(
+      Endpoint<?, ?> e, AccessRole role, boolean socketOnly, boolean forOneNode) {
     boolean get = e.method() == Endpoint.Method.GET;
     Class<? extends Record> target = forOneNode ? Queries.OfNode.class : Queries.All.class;
     return new DescribedRoute(
         e.method().name(),
         e.path(),
-        e.role(),
-        e.reach() == Endpoint.Reach.SOCKET_ONLY ? SOCKET : EVERYWHERE,
+        role,
+        socketOnly ? SOCKET : EVERYWHERE,
         get ? e.request() : target,
         get ? RouteBody.NOTHING : RouteBody.json(e.request()),
         RouteBody.json(e.answer()),

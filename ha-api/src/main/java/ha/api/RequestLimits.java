@@ -1,12 +1,10 @@
 package ha.api;
 
-import ha.model.definition.AccessRole;
 import ha.model.json.Json;
 import ha.model.limit.Bounds;
 import ha.model.limit.FieldBounds;
 import ha.model.limit.LimitExceededException;
 import ha.model.message.Fix;
-import java.util.List;
 import java.util.Map;
 
 /** The bounds of every request. The daemon decodes queries and bodies only through this class. */
@@ -17,19 +15,10 @@ public final class RequestLimits {
   /** The maximum size of any body. The longest configuration file fits, encoded as JSON. */
   public static final int LARGE_BYTES = 2 * Bounds.CONFIGURATION.characters();
 
-  private static final int USUAL_BYTES = 64 << 10;
+  public static final int USUAL_BYTES = 64 << 10;
 
   /** Limits memory use, because a two-byte JSON value becomes a much larger object. */
   private static final int MAX_VALUES = 1_000_000;
-
-  private static final List<Endpoint<?, ?>> LARGE =
-      List.of(
-          Endpoints.APPLY,
-          Endpoints.START_JOB,
-          Endpoints.SUBMIT_JOB,
-          Endpoints.NODE_LACKS,
-          Endpoints.SHARE_ALERTS,
-          Endpoints.RELAY_ALERTS);
 
   /** For data that daemons derive from the configuration and send to each other. */
   private static final Bounds DERIVED =
@@ -57,18 +46,6 @@ public final class RequestLimits {
               DERIVED));
 
   private RequestLimits() {}
-
-  /** The maximum size in bytes of the body of a request with this method and path. */
-  public static int bodyBytes(String method, String path) {
-    return Endpoints.find(method, path).map(RequestLimits::bodyBytes).orElse(SMALL_BYTES);
-  }
-
-  private static int bodyBytes(Endpoint<?, ?> endpoint) {
-    if (LARGE.contains(endpoint)) {
-      return LARGE_BYTES;
-    }
-    return endpoint.role() == AccessRole.VIEWER ? SMALL_BYTES : USUAL_BYTES;
-  }
 
   /** The error for a request that exceeds a limit. */
   public static ApiError error(String message) {

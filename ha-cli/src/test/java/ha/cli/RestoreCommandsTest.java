@@ -195,6 +195,8 @@ class RestoreCommandsTest extends CommandTest {
                 0,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty())
             .with(
                 request instanceof TestRestore test

@@ -145,7 +145,8 @@ class SnapshotCommandsTest extends CommandTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(VmTarget.of(WEB)))
+                Optional.of(VmTarget.of(WEB)),
+                Optional.empty())
             .with(new SnapshotDetail("vm snapshot", Optional.of(GOOD.spec())));
     JobResult result =
         JobResult.of(new SnapshotCreated(Samples.NOW, List.of()))

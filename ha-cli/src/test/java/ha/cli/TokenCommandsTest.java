@@ -2,12 +2,12 @@ package ha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.api.ConsoleEndpoints;
 import ha.api.ConsoleMessages.ConsoleSetting;
 import ha.api.ConsoleMessages.NodeConsole;
 import ha.api.ConsoleMessages.TokenCreation;
 import ha.api.ConsoleMessages.TokenInfo;
 import ha.api.ConsoleMessages.TokenList;
+import ha.api.Endpoints;
 import ha.api.TokenSecret;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
@@ -38,12 +38,12 @@ final class TokenCommandsTest extends CommandTest {
     List<TokenCreation> sent = new CopyOnWriteArrayList<>();
     daemon()
         .on(
-            ConsoleEndpoints.CREATE_TOKEN,
+            Endpoints.CREATE_TOKEN,
             request -> {
               sent.add(request);
               return token(request.name(), Duration.ofDays(90));
             });
-    daemon().on(ConsoleEndpoints.TOKENS, _ -> new TokenList(List.of(), false, false));
+    daemon().on(Endpoints.TOKENS, _ -> new TokenList(List.of(), false, false));
 
     String text = run().width(30).hactl("token", "create", "anna", "--role", "operator").out();
     String json = run().hactl("token", "create", "ci", "--role", "admin", "-o", "json").out();
@@ -74,19 +74,19 @@ final class TokenCommandsTest extends CommandTest {
 
   @Test
   void listShowsExpiryAndDoubt() throws IOException {
-    daemon().on(ConsoleEndpoints.TOKENS, _ -> new TokenList(List.of(), true, false));
+    daemon().on(Endpoints.TOKENS, _ -> new TokenList(List.of(), true, false));
     assertThat(run().hactl("token", "list").out()).contains("There are no tokens");
 
     List<TokenInfo> tokens =
         List.of(token("anna-phone", Duration.ofDays(60)), token("old", Duration.ofDays(-3)));
-    daemon().on(ConsoleEndpoints.TOKENS, _ -> new TokenList(tokens, true, true));
+    daemon().on(Endpoints.TOKENS, _ -> new TokenList(tokens, true, true));
     Golden.check("token-list", run().width(110).hactl("token", "list").out());
     Golden.check("token-list-narrow", run().width(60).hactl("token", "list").out());
   }
 
   @Test
   void revokeNamesTheOfflineServersInTextAndJson() {
-    daemon().on(ConsoleEndpoints.REVOKE_TOKEN, request -> token(request.name(), Duration.ZERO));
+    daemon().on(Endpoints.REVOKE_TOKEN, request -> token(request.name(), Duration.ZERO));
     clusterIs(Samples.withNode(Samples.healthy(), Samples.BOB, Standing.LEFT));
 
     Map<?, ?> json =
@@ -99,10 +99,10 @@ final class TokenCommandsTest extends CommandTest {
 
   @Test
   void enableReportsEachServer() throws IOException {
-    daemon().on(ConsoleEndpoints.ENABLE_CONSOLE, on -> new ConsoleSetting(on.enabled(), true));
+    daemon().on(Endpoints.ENABLE_CONSOLE, on -> new ConsoleSetting(on.enabled(), true));
     daemon()
         .on(
-            ConsoleEndpoints.NODE_CONSOLE,
+            Endpoints.NODE_CONSOLE,
             query ->
                 query.node().equals(Samples.ALICE)
                     ? new NodeConsole(query.node(), true, List.of("https://alice:7806/"), "AB", "")

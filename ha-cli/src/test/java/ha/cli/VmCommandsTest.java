@@ -120,6 +120,8 @@ class VmCommandsTest extends CommandTest {
             0,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     Job done =
         new Job(

@@ -70,6 +70,8 @@ class VolumeCommandsTest extends CommandTest {
             0,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     Instant started = Samples.ago(Duration.ofMinutes(2));
     return new Job(

@@ -3,7 +3,6 @@ package ha.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApplyRequest;
-import ha.api.ConsoleEndpoints;
 import ha.api.ConsoleMessages.ConsoleSwitch;
 import ha.api.ConsoleMessages.NodeConsole;
 import ha.api.ConsoleMessages.TokenCreation;
@@ -44,8 +43,7 @@ class ConsoleTokenTest {
 
   @BeforeEach
   void enable(TestCluster cluster) {
-    TestCluster.done(
-        cluster.call("bob", ConsoleEndpoints.ENABLE_CONSOLE, new ConsoleSwitch(true, "")));
+    TestCluster.done(cluster.call("bob", Endpoints.ENABLE_CONSOLE, new ConsoleSwitch(true, "")));
   }
 
   /** Waits for the port, because generating the certificate can time out on a busy host. */
@@ -55,7 +53,7 @@ class ConsoleTokenTest {
         .pollDelay(Duration.ZERO)
         .atMost(TestCluster.PATIENCE)
         .until(
-            () -> cluster.call(node, ConsoleEndpoints.NODE_CONSOLE, query).done(),
+            () -> cluster.call(node, Endpoints.NODE_CONSOLE, query).done(),
             answer -> answer.filter(console -> !console.urls().isEmpty()).isPresent())
         .orElseThrow();
   }
@@ -66,14 +64,13 @@ class ConsoleTokenTest {
     TestCluster.done(
         cluster.call(
             "alice",
-            ConsoleEndpoints.CREATE_TOKEN,
+            Endpoints.CREATE_TOKEN,
             new TokenCreation(name, role, secret.id(), secret.hash(), until, "")));
     return secret;
   }
 
   private static void revoke(TestCluster cluster, String asked, String name) {
-    TestCluster.done(
-        cluster.call(asked, ConsoleEndpoints.REVOKE_TOKEN, new TokenRevocation(name, "")));
+    TestCluster.done(cluster.call(asked, Endpoints.REVOKE_TOKEN, new TokenRevocation(name, "")));
   }
 
   private static int status(TestCluster cluster, String node, TokenSecret token)
@@ -176,7 +173,7 @@ class ConsoleTokenTest {
     TokenSecret token = create(cluster, "not-there", AccessRole.VIEWER);
     SERVERS.forEach(server -> awaitAccepted(cluster, server, token));
     Queries.OfNode carol = new Queries.OfNode(new NodeName("carol"));
-    assertThat(TestCluster.done(cluster.call("bob", ConsoleEndpoints.NODE_CONSOLE, carol)).urls())
+    assertThat(TestCluster.done(cluster.call("bob", Endpoints.NODE_CONSOLE, carol)).urls())
         .isEmpty();
 
     String _ = ConsolePagesTest.link(cluster, "carol");

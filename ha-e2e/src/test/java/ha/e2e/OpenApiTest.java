@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import ha.api.ConsoleRoute;
 import ha.api.Endpoints;
-import ha.api.OpenApi;
 import ha.api.OrderRequest;
 import ha.api.RequestLimits;
-import ha.daemon.api.ApiHandler;
+import ha.daemon.api.Routes;
 import ha.model.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 class OpenApiTest {
   private static final Path FILE = Path.of("../docs/reference/openapi.json");
-  static final String GENERATED = Json.pretty(OpenApi.generate(ApiHandler.NODE_LOCAL)) + "\n";
+  static final String GENERATED = Json.pretty(Routes.openApi()) + "\n";
 
   private final OpenApiValidator validator = new OpenApiValidator(GENERATED);
 

@@ -2,7 +2,7 @@ package ha.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.api.ConsoleEndpoints;
+import ha.api.Endpoints;
 import ha.api.Queries;
 import ha.cli.ExitCode;
 import java.io.IOException;
@@ -44,7 +44,7 @@ class RestoreTest {
 
     cluster.awaitWhole();
     cluster.awaitAny("what was defined last runs", s -> TestCluster.runs(s, "kept"));
-    assertThat(cluster.call(cluster.leader(), ConsoleEndpoints.TOKENS, new Queries.All()).done())
+    assertThat(cluster.call(cluster.leader(), Endpoints.TOKENS, new Queries.All()).done())
         .as("a token may have been revoked since the backup")
         .hasValueSatisfying(list -> assertThat(list.tokens()).isEmpty());
   }

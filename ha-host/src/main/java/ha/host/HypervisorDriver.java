@@ -14,7 +14,7 @@ public interface HypervisorDriver {
 
   ToolQuery<Boolean> isActive(VmRecord vm);
 
-  /** The input for {@link ha.vm.VmRenderer#observe}. */
+  /** The input for {@link ha.host.domain.VmRenderer#observe}. */
   ToolQuery<String> describe(VmRecord vm);
 
   List<String> pause(String domain);

@@ -1,8 +1,8 @@
 package ha.setup;
 
-import ha.membership.agreement.Build;
 import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.yaml.ReadResult;
@@ -320,7 +320,7 @@ public final class NodeAdmission {
       BmcProtocolChoice.BmcTester tester,
       BmcProtocolChoice.CertificateReader certificates)
       throws SetupFailure {
-    if (there.knowsFormat() >= Build.REDFISH) {
+    if (there.knowsFormat() >= Formats.REDFISH) {
       return new BmcProtocolChoice(questions, tester, certificates).choose(trial);
     }
     if (trial.redfish().isPresent()) {

@@ -1,7 +1,7 @@
 package ha.simulation;
 
-import ha.membership.agreement.Build;
 import ha.membership.ledger.MemoryDisk;
+import ha.model.Formats;
 import ha.model.Incarnation;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -293,7 +293,7 @@ final class OutageRun {
     lose(victim, victim::breakDown);
     if (survivor
         .daemon()
-        .filter(d -> d.core().agreement().format() >= Build.SINGLE_FAILURES)
+        .filter(d -> d.core().agreement().format() >= Formats.SINGLE_FAILURES)
         .isEmpty()) {
       return;
     }

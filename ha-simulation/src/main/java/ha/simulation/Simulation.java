@@ -3,6 +3,7 @@ package ha.simulation;
 import ha.daemon.controller.state.LeaderView;
 import ha.membership.agreement.Build;
 import ha.membership.agreement.WaitReason;
+import ha.model.Formats;
 import ha.model.ledger.Position;
 import ha.model.plan.Plan;
 import ha.simulation.cluster.Blueprint;
@@ -112,7 +113,7 @@ final class Simulation {
             });
     if (kind == RunKind.VMS) {
       world.speedUpJobs();
-      world.installFormat(seed % 4 == 2 ? Build.TYPED_VMS - 1 : Build.NEWEST);
+      world.installFormat(seed % 4 == 2 ? Formats.TYPED_VMS - 1 : Build.NEWEST);
     }
     this.oracle = made[0];
     this.verdict = oracle.verdict();

@@ -154,6 +154,7 @@ final class BackupJobsTest {
 
   private static ScriptedCluster prepared(long seed) {
     ScriptedCluster cluster = new ScriptedCluster(seed, 2, VolumeJobsTest::small);
+    cluster.world.storage().refuseScheduledJobs();
     String yaml = cluster.record().revision().orElseThrow().yaml() + YAML;
     cluster.ask(Endpoints.APPLY, new ApplyRequest("ha.yaml", yaml, false, Optional.empty(), ""));
     VolumeJobsTest.start(cluster, new ApplyVm(VM, Optional.empty(), true));

@@ -19,8 +19,8 @@ import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.simulation.VolumeJobsTest.Trouble;
 import ha.simulation.world.Machine;
-import ha.storage.job.VmJobs;
 import ha.vm.VmPlanner;
+import ha.vm.job.VmJobs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +158,7 @@ final class VmJobsTest {
 
   private static ScriptedCluster prepared(VmTask task, long seed) {
     ScriptedCluster cluster = new ScriptedCluster(seed, 2, VolumeJobsTest::small);
+    cluster.world.storage().refuseScheduledJobs();
     ApiReply reply =
         apply(
             cluster,

@@ -1,5 +1,8 @@
 package ha.vm;
 
+import ha.host.domain.PciLayout;
+import ha.host.domain.VmRenderer;
+import ha.host.domain.XenRenderer;
 import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.ownership.GuestIdentity;

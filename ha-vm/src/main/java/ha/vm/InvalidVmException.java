@@ -4,7 +4,7 @@ package ha.vm;
 public final class InvalidVmException extends Exception {
   private static final long serialVersionUID = 1;
 
-  InvalidVmException(String message) {
+  public InvalidVmException(String message) {
     super(message);
   }
 

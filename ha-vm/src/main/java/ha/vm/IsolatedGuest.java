@@ -1,5 +1,6 @@
 package ha.vm;
 
+import ha.host.domain.SataPorts;
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmDevice;

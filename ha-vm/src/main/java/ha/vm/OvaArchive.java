@@ -40,10 +40,10 @@ public final class OvaArchive {
   @FunctionalInterface
   public interface ArchiveReader {
     /** Fills the rest of the buffer. */
-    void read(ByteBuffer target, long position) throws IOException;
+    public void read(ByteBuffer target, long position) throws IOException;
 
     /** Reads the part of the file that starts at this offset. */
-    static ArchiveReader of(FileChannel file, long offset) {
+    public static ArchiveReader of(FileChannel file, long offset) {
       return (target, position) -> {
         long start = offset + position - target.position();
         while (target.hasRemaining()) {
@@ -204,7 +204,7 @@ public final class OvaArchive {
     return member;
   }
 
-  String text(String name) throws IOException, InvalidVmException {
+  public String text(String name) throws IOException, InvalidVmException {
     byte[] bytes = bytes(member(name), MAX_TEXT_BYTES);
     // The bytes FE and FF never occur in UTF-8, so they are the byte order mark of UTF-16.
     boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;

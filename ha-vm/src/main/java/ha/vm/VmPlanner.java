@@ -1,5 +1,8 @@
 package ha.vm;
 
+import ha.host.domain.RunningVm;
+import ha.host.domain.StartSettings;
+import ha.host.domain.TypedVms;
 import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.definition.Definitions;

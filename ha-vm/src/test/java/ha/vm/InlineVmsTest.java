@@ -3,6 +3,9 @@ package ha.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.host.domain.PendingChange;
+import ha.host.domain.RunningVm;
+import ha.host.domain.VmRenderer;
 import ha.model.vm.CloudInitSeed;
 import ha.model.vm.VmRecord;
 import ha.model.yaml.syntax.YamlEmitter;

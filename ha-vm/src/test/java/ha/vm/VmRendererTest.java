@@ -3,6 +3,11 @@ package ha.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.host.domain.CpuModels;
+import ha.host.domain.PendingChange;
+import ha.host.domain.RunningVm;
+import ha.host.domain.TypedVms;
+import ha.host.domain.VmRenderer;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;

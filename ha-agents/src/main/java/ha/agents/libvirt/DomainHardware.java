@@ -1,7 +1,7 @@
 package ha.agents.libvirt;
 
+import ha.host.domain.PendingChange;
 import ha.model.xml.XmlTree;
-import ha.vm.PendingChange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -1,8 +1,8 @@
 package ha.agents.libvirt;
 
+import ha.host.domain.FirmwareXml;
 import ha.model.xml.InvalidXmlException;
 import ha.model.xml.XmlTree;
-import ha.vm.FirmwareXml;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

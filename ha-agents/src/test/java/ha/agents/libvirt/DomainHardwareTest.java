@@ -2,7 +2,7 @@ package ha.agents.libvirt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.vm.PendingChange;
+import ha.host.domain.PendingChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

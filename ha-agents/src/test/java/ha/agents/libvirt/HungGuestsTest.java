@@ -138,6 +138,8 @@ final class HungGuestsTest {
                 0,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty())
             .with(new SnapshotDetail("", Optional.of(snapshot)));
     Instant at = Instant.EPOCH;

@@ -57,6 +57,15 @@ public sealed interface VolumeRequest {
     return StorageTarget.DEFAULT;
   }
 
+  default Optional<String> mountPoint() {
+    return Optional.empty();
+  }
+
+  /** True if the job must not go ahead without a node that is off, and may only be rebooting. */
+  default boolean needsAllNodes() {
+    return false;
+  }
+
   default Optional<VmHost.VmQuery> vmQuery() {
     return Optional.empty();
   }
@@ -67,7 +76,12 @@ public sealed interface VolumeRequest {
       StorageTarget target,
       Optional<VolumeFileSystem> fileSystem,
       Optional<Integer> port)
-      implements VolumeRequest {}
+      implements VolumeRequest {
+    @Override
+    public Optional<String> mountPoint() {
+      return fileSystem.map(VolumeFileSystem::directory);
+    }
+  }
 
   /**
    * Exactly one of {@code image}, {@code iso} and {@code volume} must be present.
@@ -143,7 +157,12 @@ public sealed interface VolumeRequest {
    * @param yaml only for a dry run: the configuration to use instead of the active one
    * @param automatic if true, a failed job is not repeated, and a refusal is recorded as a job
    */
-  record ApplyVm(ResourceId name, Optional<String> yaml, boolean automatic) implements VmRequest {}
+  record ApplyVm(ResourceId name, Optional<String> yaml, boolean automatic) implements VmRequest {
+    @Override
+    public boolean needsAllNodes() {
+      return automatic;
+    }
+  }
 
   /**
    * Changes a VM and its entry in the section {@code vms}.
@@ -254,6 +273,7 @@ public sealed interface VolumeRequest {
       settings = FixedMap.copyOf(settings);
     }
 
+    @Override
     public Optional<String> mountPoint() {
       return mount.or(() ->
           manifest.volume().flatMap(ManagedVolume::fileSystem).map(VolumeFileSystem::directory));

@@ -89,7 +89,7 @@ final class AgentOutputTarget implements FuzzTarget {
         "<domain type='kvm'><name>web</name><memory unit='GiB'>4</memory></domain>",
         Optional.of(InvalidXmlException.class));
     add("ha.agents.libvirt.ManagedDomain", "ofLine", "web - 4096 2", Optional.empty());
-    String guest = "ha.storage.host.GuestInspector";
+    String guest = "ha.vm.host.GuestInspector";
     add(
         "ha.host.libvirt.GuestAddress",
         "parse",

@@ -3,9 +3,9 @@ package ha.checks.fuzz;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import ha.model.vm.DiskImage.ImageFormat;
-import ha.storage.image.ImageCompleteness;
-import ha.storage.image.IncompleteImageException;
 import ha.vm.OvaArchive.ArchiveReader;
+import ha.vm.image.ImageCompleteness;
+import ha.vm.image.IncompleteImageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -24,6 +24,7 @@ final class CodeRules {
     "ha.daemon.core..",
     "ha.daemon.api..",
     "ha.setup.doctor..",
+    "ha.jobs",
     "ha.model.definition..",
     "ha.model.detection..",
     "ha.model.history..",
@@ -47,7 +48,9 @@ final class CodeRules {
     "ha.fencing.redfish..",
     "ha.fencing.watchdog..",
     "ha.storage.host..",
-    "ha.storage.restic..",
+    "ha.backup.restic..",
+    "ha.vm.host..",
+    "ha.vm.image..",
     "ha.e2e.."
   };
 

@@ -113,4 +113,13 @@ class ModuleTableTest {
   void packagesHaveNoCycles() {
     MODULES.classes().values().forEach(classes -> CodeRules.noCycles("ha").check(classes));
   }
+
+  @Test
+  void theJobEngineKnowsNoFeature() {
+    Pattern feature =
+        Pattern.compile("\\b(JobAction|JobKind|VolumeRequest)\\.[A-Z]|(?<!Job)Detail\\b");
+    assertThat(Project.at(ROOT.resolve("ha-jobs/src/main")).ending(".java").toList())
+        .isNotEmpty()
+        .noneMatch(file -> feature.matcher(file.text()).find());
+  }
 }

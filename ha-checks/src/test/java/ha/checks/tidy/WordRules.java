@@ -44,7 +44,7 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               Pattern.compile("lab/vm/xen-scripts/vif-bridge"),
               Pattern.compile(".*/FenceSuccessor\\.java"),
               // The name of a mount propagation type in unshare(1).
-              Pattern.compile("ha-storage/.*/RestoreRunner\\.java"),
+              Pattern.compile("ha-backup/.*/RestoreRunner\\.java"),
               // The names of the bonding driver's files in sysfs.
               Pattern.compile("ha-agents/.*/(KernelSensors|HostSensorsTest)\\.java"),
               // Writes CIBs and reads Pacemaker's answers.

@@ -7,13 +7,12 @@ import ha.agents.command.MonoClock;
 import ha.api.Alert;
 import ha.api.AlertMessage;
 import ha.api.AlertRelay;
-import ha.api.AlertTest;
 import ha.api.ApiError;
-import ha.api.Endpoints;
 import ha.api.FailoverReadiness;
 import ha.api.Here;
 import ha.api.Mailboxes;
 import ha.api.NodeAlerts;
+import ha.daemon.api.LocalHandlers;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -53,7 +52,7 @@ import java.util.function.Function;
  * The alerts of one node. It queues alerts for events, and each call of {@link #check} checks the
  * problems and starts deliveries. Thread-safe and blocking; only one thread calls {@link #check}.
  */
-public final class Alerting {
+public final class Alerting implements LocalHandlers.AlertCalls {
   private static final Duration CLOSING = Duration.ofSeconds(3);
 
   /** The time allowed for a starting daemon to replay old configurations. */
@@ -249,28 +248,20 @@ public final class Alerting {
 
   // ---- the API -------------------------------------------------------------------------------
 
-  /** Answers a call to one of the endpoints of alerts. */
-  public ApiReply answer(ApiCall call) throws InterruptedException {
-
-    try {
-      if (call.isTo(Endpoints.SHARE_ALERTS)) {
-        Mailboxes theirs = call.read(Mailboxes.class);
-        role.heard(context.clock().now());
-        store.changeShared(boxes -> boxes.merged(theirs));
-        return ApiReply.ok(store.shared());
-      }
-      if (call.isTo(Endpoints.RELAY_ALERTS)) {
-        return relay(call.read(AlertRelay.class));
-      }
-      return call.isTo(Endpoints.TEST_ALERTS)
-          ? test(call.read(AlertTest.class).recipient(), call.author())
-          : shown(senders.values());
-    } catch (IllegalArgumentException e) {
-      return ApiReply.malformed(e);
-    }
+  @Override
+  public ApiReply recipients() {
+    return shown(senders.values());
   }
 
-  private ApiReply relay(AlertRelay relay) throws InterruptedException {
+  @Override
+  public Mailboxes share(Mailboxes theirs) {
+    role.heard(context.clock().now());
+    store.changeShared(boxes -> boxes.merged(theirs));
+    return store.shared();
+  }
+
+  @Override
+  public ApiReply relay(AlertRelay relay) throws InterruptedException {
     AlertSender sender = senders.get(relay.recipient());
     return sender == null
         ? unknown(relay.recipient())
@@ -284,7 +275,8 @@ public final class Alerting {
             .orElseGet(() -> ApiReply.ok(new Here(self)));
   }
 
-  private ApiReply test(Optional<String> name, String author) throws InterruptedException {
+  @Override
+  public ApiReply test(Optional<String> name, String author) throws InterruptedException {
     SortedMap<String, AlertSender> chosen = new TreeMap<>(senders);
     name.ifPresent(one -> chosen.keySet().retainAll(Set.of(one)));
     if (chosen.isEmpty() && name.isPresent()) {

@@ -2,7 +2,6 @@ package ha.daemon.api;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
-import ha.api.Endpoint;
 import ha.api.Order;
 import ha.api.RequestError;
 import ha.daemon.call.ApiCall;
@@ -23,22 +22,15 @@ public final class AccessControl {
    * The error if the caller may not use this endpoint. Empty if it may, or the endpoint is unknown.
    */
   public static Optional<ApiError> refusal(ApiCall call, Optional<Definitions> definitions) {
-    return call.endpoint()
-        .flatMap(e -> wrongDoor(call, e).or(() -> refusal(call, e.role(), definitions)));
-  }
-
-  private static Optional<ApiError> wrongDoor(ApiCall call, Endpoint<?, ?> endpoint) {
-    return switch (endpoint.reach()) {
-      case ANY_DOOR -> Optional.empty();
-      case SOCKET_ONLY ->
-          call.browser()
-              .map(_ ->
-                  ApiError.of(
-                      Kind.DENIED,
-                      RequestError.NOT_ALLOWED_IN_CONSOLE,
-                      "this request is not available in the web console",
-                      Fix.advice("use hactl on a node")));
-    };
+    if (call.browser().isPresent() && Routes.of(call).filter(ApiRoute::isSocketOnly).isPresent()) {
+      return Optional.of(
+          ApiError.of(
+              Kind.DENIED,
+              RequestError.NOT_ALLOWED_IN_CONSOLE,
+              "this request is not available in the web console",
+              Fix.advice("use hactl on a node")));
+    }
+    return Routes.of(call).flatMap(route -> refusal(call, route.role(), definitions));
   }
 
   /** The caller's role; empty if the caller has none. */

@@ -2,17 +2,13 @@ package ha.daemon.api;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
-import ha.api.ConsoleEndpoints;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.FailoverReadiness;
 import ha.api.OrderAccepted;
-import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
 import ha.api.QueryString;
 import ha.api.RequestError;
-import ha.api.VmEndpoints;
-import ha.api.job.VmMessages.OfGuest;
 import ha.daemon.api.CallQueue.Queued;
 import ha.daemon.api.CallQueue.Running;
 import ha.daemon.api.config.ApplyHandler;
@@ -55,43 +51,6 @@ public final class ApiHandler {
   /** The maximum number of evaluations of a call while the cluster state keeps changing. */
   private static final int MAX_ATTEMPTS = 5;
 
-  /** Endpoints that are handled by the node named in the URL. */
-  public static final List<Endpoint<?, ?>> NODE_LOCAL =
-      List.of(
-          Endpoints.NODE_FACTS,
-          Endpoints.NODE_CHECKUP,
-          Endpoints.NODE_LACKS,
-          Endpoints.NODE_STORAGE,
-          VmEndpoints.NODE_GUEST,
-          Endpoints.RESTART_DAEMON,
-          Endpoints.NODE_SECRETS,
-          Endpoints.NODE_BACKUP_CREDENTIALS,
-          Endpoints.AUDIT,
-          ConsoleEndpoints.NODE_CONSOLE,
-          Endpoints.NODE_ALERTS,
-          Endpoints.TEST_ALERTS,
-          Endpoints.SHARE_ALERTS,
-          Endpoints.RELAY_ALERTS);
-
-  /** Slow endpoints that the receiving node handles outside its core. */
-  private static final List<Endpoint<?, ?>> AT_THE_NODE_ASKED =
-      List.of(
-          Endpoints.START_JOB,
-          Endpoints.PLAN_VM_RESIZE,
-          VmEndpoints.DETAILS,
-          VmEndpoints.CHOICES,
-          VmEndpoints.JOB_ACTIONS,
-          Endpoints.BACKUPS,
-          Endpoints.BACKUP_MANIFEST,
-          Endpoints.SET_UP_BACKUP,
-          Endpoints.RENEW_KEY,
-          Endpoints.FENCE_PASSWORD,
-          Endpoints.NODE_KEYS,
-          Endpoints.ACCEPT_KEY,
-          ConsoleEndpoints.OPENAPI,
-          Endpoints.CONSOLE,
-          Endpoints.CLOSE_CONSOLE);
-
   private static final Fix RETRY = Fix.advice("retry in a few seconds");
   private static final Fix CHECK_RESULT =
       Fix.hactl("status").after("check the result before you repeat the command");
@@ -101,7 +60,9 @@ public final class ApiHandler {
   private final TreeMap<Long, Waiting> waiting = new TreeMap<>();
   private final Map<Long, Recording> recording = new TreeMap<>();
   private final PowerChecks powerChecks = new PowerChecks();
-  private final RequestDispatcher answers;
+  private final Decider decider;
+  private final ApplyHandler applyHandler;
+  private final Function<ApiView, Optional<FailoverReadiness>> failover;
   private long tokens;
 
   public ApiHandler(Decider decider, ApplyHandler applyHandler) {
@@ -113,7 +74,9 @@ public final class ApiHandler {
       Decider decider,
       ApplyHandler applyHandler,
       Function<ApiView, Optional<FailoverReadiness>> failover) {
-    this.answers = new RequestDispatcher(decider, applyHandler, failover);
+    this.decider = decider.withoutWitnesses();
+    this.applyHandler = applyHandler;
+    this.failover = failover;
   }
 
   /** A long poll for progress events. */
@@ -127,42 +90,12 @@ public final class ApiHandler {
     return feed;
   }
 
-  /** Whether followers forward the call to the leader. */
-  public static boolean needsLeader(ApiCall call) {
-    return call.endpoint()
-        .filter(e -> !e.equals(Endpoints.HERE) && !e.equals(Endpoints.METRIC_FACTS))
-        .isPresent();
-  }
-
-  /** The node that must answer, if the call is specific to one node. */
-  public static Optional<NodeName> nodeThatKnows(ApiCall call) {
-    try {
-      Optional<Endpoint<?, ?>> endpoint = call.endpoint();
-      if (endpoint.filter(AT_THE_NODE_ASKED::contains).isPresent()) {
-        return Optional.of(call.askedAt());
-      }
-      return endpoint.filter(NODE_LOCAL::contains).map(e -> nodeNamed(e, call.query()));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty(); // The handler reports the error.
-    }
-  }
-
-  /** The target node of a call to one of {@link #NODE_LOCAL}. */
-  static NodeName nodeNamed(Endpoint<?, ?> endpoint, String query) {
-    if (endpoint.equals(VmEndpoints.NODE_GUEST)) {
-      return QueryString.read(query, OfGuest.class).node();
-    }
-    return endpoint.equals(Endpoints.AUDIT)
-        ? QueryString.read(query, Queries.OfAudit.class).node()
-        : QueryString.read(query, Queries.OfNode.class).node();
-  }
-
   /**
    * Refuses a daemon restart outside maintenance mode, because the exiting daemon would move or
    * stop its resources.
    */
   public static Optional<ApiReply> refusal(ApiCall call, Supplier<ApiView> situation) {
-    if (!call.isTo(Endpoints.RESTART_DAEMON)) {
+    if (Routes.of(call).filter(route -> route.needsMaintenance).isEmpty()) {
       return Optional.empty();
     }
     ApiView s = situation.get();
@@ -278,13 +211,17 @@ public final class ApiHandler {
   }
 
   private void evaluate(Queued queued, ApiView s, List<ApiEffect> out) {
-    List<ProgressEvent> lately = feed.all();
+    CoreRequest<?> request =
+        new CoreRequest<>(
+            Routes.of(queued.endpoint()),
+            queued.call(),
+            s,
+            feed.all(),
+            decider,
+            applyHandler,
+            failover);
     queue.begun(queued, Precondition.of(s));
-    out.add(
-        new ApiEffect.Evaluate(
-            queued.number(),
-            queued.lane(),
-            () -> answers.to(queued.endpoint(), queued.call(), s, lately)));
+    out.add(new ApiEffect.Evaluate(queued.number(), queued.lane(), request::evaluate));
   }
 
   /** Handles the result of {@link ApiEffect.Evaluate}. */

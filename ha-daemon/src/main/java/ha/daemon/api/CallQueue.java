@@ -47,7 +47,7 @@ final class CallQueue {
     }
 
     Lane lane() {
-      return Lane.of(endpoint);
+      return Routes.of(endpoint).lane;
     }
 
     Queued again() {

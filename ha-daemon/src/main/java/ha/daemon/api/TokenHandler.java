@@ -1,22 +1,20 @@
 package ha.daemon.api;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
-import ha.api.ConsoleEndpoints;
 import ha.api.ConsoleMessages.ConsoleSetting;
 import ha.api.ConsoleMessages.ConsoleSwitch;
 import ha.api.ConsoleMessages.TokenCreation;
 import ha.api.ConsoleMessages.TokenInfo;
 import ha.api.ConsoleMessages.TokenList;
 import ha.api.ConsoleMessages.TokenRevocation;
-import ha.api.Endpoint;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.TokenSecret;
 import ha.daemon.api.view.ApiView;
-import ha.daemon.call.ApiCall;
 import ha.daemon.call.CallResult;
 import ha.daemon.call.DaemonError;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ApiToken;
 import ha.model.ledger.ConsoleAccess;
@@ -29,49 +27,40 @@ import java.util.regex.Pattern;
 
 /** Answers the requests that list or change the tokens, or enable the web console. */
 record TokenHandler(ApiView view) {
-  static final List<Endpoint<?, ?>> ENDPOINTS =
-      List.of(
-          ConsoleEndpoints.TOKENS,
-          ConsoleEndpoints.CREATE_TOKEN,
-          ConsoleEndpoints.REVOKE_TOKEN,
-          ConsoleEndpoints.ENABLE_CONSOLE);
 
   static final int MAX_TOKENS = 200;
   private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9._-]{0,62}");
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
   private static final Fix LIST = Fix.hactl("token", "list");
 
-  CallResult take(ApiCall call) throws Refusal {
+  TokenList list() {
     ConsoleAccess access = view.record().consoleAccess();
-    if (call.isTo(ConsoleEndpoints.TOKENS)) {
-      List<TokenInfo> tokens = access.tokens().stream().map(TokenInfo::of).toList();
-      return CallResult.answered(new TokenList(tokens, access.enabled(), view.leader().isEmpty()));
-    }
+    List<TokenInfo> tokens = access.tokens().stream().map(TokenInfo::of).toList();
+    return new TokenList(tokens, access.enabled(), view.leader().isEmpty());
+  }
+
+  private ConsoleAccess changeable() throws Refusal {
     Definitions _ = view.whileLeading();
-    if (view.format() < Build.TOKENS) {
+    if (view.format() < Formats.TOKENS) {
       throw new Refusal(
-          Kind.REFUSED,
-          RequestError.UPGRADE_REQUIRED,
-          "tokens and a permanent console are not supported until every node runs a newer version"
-              + " of the daemon",
-          Fix.hactl("upgrade"));
+          ApiError.upgradeRequired("tokens and a permanent console are not supported"));
     }
-    if (call.isTo(ConsoleEndpoints.CREATE_TOKEN)) {
-      return create(call.read(TokenCreation.class), access, call.author());
-    } else if (call.isTo(ConsoleEndpoints.REVOKE_TOKEN)) {
-      return revoke(call.read(TokenRevocation.class), access, call.author());
-    }
-    ConsoleSwitch request = call.read(ConsoleSwitch.class);
+    return view.record().consoleAccess();
+  }
+
+  CallResult enable(ConsoleSwitch request, String author) throws Refusal {
+    ConsoleAccess access = changeable();
     ConsoleSetting answer =
         new ConsoleSetting(request.enabled(), request.enabled() != access.enabled());
     ConsoleChange change = new ConsoleChange.SetEnabled(request.enabled());
     return answer.changed()
-        ? commit(change, call.author(), request.reason(), answer)
+        ? commit(change, author, request.reason(), answer)
         : CallResult.answered(answer);
   }
 
-  private CallResult create(TokenCreation request, ConsoleAccess access, String author)
-      throws Refusal {
+  CallResult create(TokenCreation request, String author) throws Refusal {
+    ConsoleAccess access = changeable();
+
     String name = request.name();
     require(
         NAME.matcher(name).matches(),
@@ -112,8 +101,9 @@ record TokenHandler(ApiView view) {
     return commit(new ConsoleChange.AddToken(token), author, request.reason(), TokenInfo.of(token));
   }
 
-  private CallResult revoke(TokenRevocation request, ConsoleAccess access, String author)
-      throws Refusal {
+  CallResult revoke(TokenRevocation request, String author) throws Refusal {
+    ConsoleAccess access = changeable();
+
     // The message does not repeat the name, because a user may have pasted the secret.
     ApiToken token =
         access

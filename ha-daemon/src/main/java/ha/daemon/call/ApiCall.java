@@ -99,28 +99,17 @@ public record ApiCall(
     return RequestLimits.read(body.getBytes(StandardCharsets.UTF_8), type);
   }
 
-  /** The error if the call is too long to be decoded. Takes constant time. */
-  public Optional<ApiError> sizeError() {
-    long head = (long) method.length() + path.length() + query.length() + author.length();
-    if (head > RequestLimits.SMALL_BYTES) {
-      return Optional.of(RequestLimits.tooLong("the request line", RequestLimits.SMALL_BYTES));
-    }
-    int maximum = RequestLimits.bodyBytes(method, path);
-    return body.length() > maximum
-        ? Optional.of(RequestLimits.tooLong("the request body", maximum))
-        : Optional.empty();
+  /** Decodes the query or the body, whichever the endpoint uses. Throws like {@link #read}. */
+  public <Q extends Record> Q request(Endpoint<Q, ?> endpoint) {
+    return endpoint.method() == Endpoint.Method.GET
+        ? QueryString.read(query, endpoint.request())
+        : read(endpoint.request());
   }
 
   /** The error if a field is out of bounds. Decodes the request, so the core must not call this. */
   public Optional<ApiError> boundsError() {
     try {
-      endpoint()
-          .ifPresent(e -> {
-            Record _ =
-                e.method() == Endpoint.Method.GET
-                    ? QueryString.read(query, e.request())
-                    : read(e.request());
-          });
+      endpoint().ifPresent(this::request);
       return Optional.empty();
     } catch (LimitExceededException e) {
       return Optional.of(RequestLimits.error(String.valueOf(e.getMessage())));

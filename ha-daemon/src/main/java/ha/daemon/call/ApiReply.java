@@ -8,6 +8,7 @@ import ha.model.json.Json;
 import ha.model.message.Coded;
 import ha.model.message.Fix;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 
 /**
  * Answer to an {@link ApiCall}.
@@ -60,5 +61,14 @@ public record ApiReply(int status, String body) {
    */
   public <T> T read(Class<T> type) {
     return ApiJson.read(body.getBytes(StandardCharsets.UTF_8), type);
+  }
+
+  /** Passes on either the answer or the error. */
+  public <T> void deliver(Class<T> type, Consumer<T> answer, Consumer<ApiError> error) {
+    if (succeeded()) {
+      answer.accept(read(type));
+    } else {
+      error.accept(read(ApiError.class));
+    }
   }
 }

@@ -2,6 +2,7 @@ package ha.daemon.core;
 
 import ha.api.ApiError;
 import ha.daemon.api.ApiHandler;
+import ha.daemon.api.Routes;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -30,7 +31,7 @@ record CallRouter(
       calls.answer(calls.register(origin), ApiReply.failed(refusal.get()), out);
       return true;
     }
-    Optional<NodeName> asked = ApiHandler.nodeThatKnows(call);
+    Optional<NodeName> asked = Routes.answeringNode(call);
     if (asked.equals(Optional.of(self))) {
       long number = calls.register(origin);
       ApiHandler.refusal(call, situation)
@@ -47,7 +48,7 @@ record CallRouter(
       return true;
     }
     Optional<NodeName> leader = controller.leader().filter(node -> !node.equals(self));
-    boolean elsewhere = leader.isPresent() && asked.isEmpty() && ApiHandler.needsLeader(call);
+    boolean elsewhere = leader.isPresent() && asked.isEmpty() && Routes.needsLeader(call);
     if (elsewhere && origin.isHere() && !(witness && WitnessFilter.answersItself(call))) {
       calls.forward(leader.get(), true, origin.number(), call, now, out);
       return true;

@@ -2,7 +2,7 @@ package ha.daemon.core;
 
 import ha.daemon.controller.Controller;
 import ha.membership.agreement.AgreementEvent;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.MonoTime;
 import ha.model.definition.Definitions;
 import ha.model.detection.ActiveTimeouts;
@@ -72,7 +72,7 @@ final class DetectionTuner {
    * @param format the cluster format
    */
   Optional<AgreementEvent> tick(Controller controller, int format, MonoTime now, Instant wall) {
-    boolean known = format >= Build.SILENCES;
+    boolean known = format >= Formats.SILENCES;
     boolean due = reviewedAt == null || now.since(reviewedAt).compareTo(REVIEW) >= 0;
     boolean together = controller.leader().isPresent() && controller.record().members().size() > 1;
     if (due) {

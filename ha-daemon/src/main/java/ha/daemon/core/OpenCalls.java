@@ -5,6 +5,7 @@ import ha.api.ApiError.Kind;
 import ha.api.Endpoint;
 import ha.api.RequestError;
 import ha.daemon.api.AccessControl;
+import ha.daemon.api.Routes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEffect;
@@ -54,7 +55,7 @@ final class OpenCalls {
     /** Checks size, origin and permissions before the call is parsed. Empty if it may proceed. */
     Optional<ApiError> refusal(
         ApiCall call, NodeName cameIn, boolean witness, Optional<Definitions> definitions) {
-      return call.sizeError()
+      return Routes.sizeError(call)
           .or(() -> originError(call))
           .or(() -> witness ? WitnessFilter.refusal(call, cameIn, isHere()) : Optional.empty())
           .or(() -> AccessControl.refusal(call, definitions));

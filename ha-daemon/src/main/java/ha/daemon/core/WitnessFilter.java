@@ -1,10 +1,10 @@
 package ha.daemon.core;
 
 import ha.api.ApiError;
-import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.RequestError;
-import ha.daemon.api.ApiHandler;
+import ha.daemon.api.ApiRoute;
+import ha.daemon.api.Routes;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.call.ApiCall;
@@ -139,18 +139,10 @@ final class WitnessFilter {
    * @param here true on the witness itself, false on a node that it forwarded the call to
    */
   static Optional<ApiError> refusal(ApiCall call, NodeName witness, boolean here) {
-    Optional<Endpoint<?, ?>> endpoint = call.endpoint();
-    boolean looks = endpoint.map(e -> e.role() == AccessRole.VIEWER).orElse(true);
-    boolean forAll =
-        endpoint
-            .filter(e ->
-                e.equals(Endpoints.RENEW_KEY)
-                    || e.equals(Endpoints.FENCE_PASSWORD)
-                    || e.equals(Endpoints.SET_UP_BACKUP))
-            .isPresent();
-    boolean ownAffair =
-        answersItself(call) || ApiHandler.nodeThatKnows(call).equals(Optional.of(witness));
-    return looks || (here && ownAffair && !forAll)
+    boolean readOnly = Routes.role(call) == AccessRole.VIEWER;
+    boolean forAll = Routes.of(call).filter(ApiRoute::isServersOnly).isPresent();
+    boolean local = answersItself(call) || Routes.answeringNode(call).equals(Optional.of(witness));
+    return readOnly || (here && local && !forAll)
         ? Optional.empty()
         : Optional.of(
             ApiError.of(

@@ -1,10 +1,10 @@
 package ha.daemon.http;
 
 import ha.api.ApiError;
-import ha.api.Endpoint;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.RequestLimits;
+import ha.daemon.api.Routes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.Durations;
@@ -117,9 +117,9 @@ public final class ApiHttpHandler {
 
   private void take(Request request, HttpCaller who, Response response, Callback callback) {
     ApiCall head = call(request, new byte[0], who);
-    int maximum = RequestLimits.bodyBytes(head.method(), head.path());
+    int maximum = Routes.maxBodyBytes(head);
     long length = length(request, maximum);
-    AccessRole needed = head.endpoint().map(Endpoint::role).orElse(AccessRole.VIEWER);
+    AccessRole needed = Routes.role(head);
     Optional<AccessRole> role = roles.apply(head).filter(has -> has.includes(needed));
     if (role.isEmpty()) {
       deny(request, length, who, response, callback);

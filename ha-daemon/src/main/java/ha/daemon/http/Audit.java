@@ -7,6 +7,8 @@ import ha.api.AuditPage;
 import ha.api.Endpoints;
 import ha.api.Queries;
 import ha.api.QueryString;
+import ha.daemon.api.AuditAction;
+import ha.daemon.api.Routes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.DaemonError;
@@ -91,14 +93,12 @@ public final class Audit implements AutoCloseable {
   /** Has {@code loop} answer a call, and records it if it has an effect or is refused. */
   public CompletableFuture<ApiReply> watched(
       ApiCall call, Function<ApiCall, CompletableFuture<ApiReply>> loop) {
-    AuditAction deed = AuditAction.of(call);
+    AuditAction action = Routes.audit(call);
     Optional<AccessRole> role = roles.apply(call);
     BiConsumer<Result, String> note =
         (result, detail) -> {
-          AuditEntry entry = entry(call.user(), call.browser(), role, deed, result, detail);
-          if (result == Result.ALLOWED
-              && deed.effect() == AuditAction.Effect.CHANGE
-              && !call.isTo(Endpoints.CONSOLE)) {
+          AuditEntry entry = entry(call.user(), call.browser(), role, action, result, detail);
+          if (result == Result.ALLOWED && action.effect() == AuditAction.Effect.CHANGE) {
             thread.execute(() -> write(changes, entry));
           } else {
             attempted(entry);
@@ -108,13 +108,15 @@ public final class Audit implements AutoCloseable {
     // Keep this work off the loop's thread.
     CompletableFuture<ApiReply> noted =
         answer.thenCompose(reply ->
-            deed.effect() != AuditAction.Effect.NONE || result(reply) == Result.REFUSED
+            action.effect() != AuditAction.Effect.NONE || result(reply) == Result.REFUSED
                 ? CompletableFuture.runAsync(() -> note.accept(result(reply), detail(reply)))
                     .thenApply(_ -> reply)
                 : CompletableFuture.completedFuture(reply));
     var _ =
         noted.whenComplete((_, failure) -> {
-          if (failure != null && answer.cancel(false) && deed.effect() != AuditAction.Effect.NONE) {
+          if (failure != null
+              && answer.cancel(false)
+              && action.effect() != AuditAction.Effect.NONE) {
             note.accept(Result.FAILED, "no response; the request may have been carried out");
           }
         });
@@ -157,7 +159,7 @@ public final class Audit implements AutoCloseable {
       String user,
       Optional<String> browser,
       Optional<AccessRole> role,
-      AuditAction deed,
+      AuditAction action,
       Result result,
       String detail) {
     return new AuditEntry(
@@ -166,8 +168,8 @@ public final class Audit implements AutoCloseable {
         user,
         browser,
         role,
-        plain(deed.what()),
-        plain(deed.reason()),
+        plain(action.what()),
+        plain(action.reason()),
         result,
         plain(detail));
   }

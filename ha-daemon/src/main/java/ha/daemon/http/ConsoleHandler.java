@@ -18,7 +18,7 @@ import ha.daemon.http.Sessions.Pass;
 import ha.model.key.Spelling;
 import ha.model.ledger.ApiToken;
 import ha.model.message.Fix;
-import ha.storage.host.ImageFiles;
+import ha.vm.image.ImageFiles;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

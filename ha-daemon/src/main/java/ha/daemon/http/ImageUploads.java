@@ -14,7 +14,7 @@ import ha.model.NodeName;
 import ha.model.Sizes;
 import ha.model.json.Json;
 import ha.model.message.Fix;
-import ha.storage.host.ImageFiles;
+import ha.vm.image.ImageFiles;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;

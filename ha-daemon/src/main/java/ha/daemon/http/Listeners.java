@@ -1,11 +1,8 @@
 package ha.daemon.http;
 
-import ha.api.ConsoleEndpoints;
-import ha.api.Endpoint;
-import ha.api.Endpoints;
-import ha.api.OpenApi;
 import ha.daemon.api.AccessControl;
-import ha.daemon.api.ApiHandler;
+import ha.daemon.api.LocalHandlers;
+import ha.daemon.api.Routes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.definition.Definitions;
@@ -14,22 +11,14 @@ import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The daemon's API socket, web console and audit log. Thread-safe. */
-public final class Listeners implements AutoCloseable {
-  private static final List<Endpoint<?, ?>> OWN =
-      List.of(
-          Endpoints.AUDIT,
-          Endpoints.CONSOLE,
-          Endpoints.CLOSE_CONSOLE,
-          ConsoleEndpoints.NODE_CONSOLE,
-          ConsoleEndpoints.OPENAPI);
+public final class Listeners implements LocalHandlers.ConsoleCalls, AutoCloseable {
 
   private final NodeConfig config;
   private final ListenerBackend backend;
@@ -109,28 +98,39 @@ public final class Listeners implements AutoCloseable {
     socket.admit(!definitions.access().isEmpty());
   }
 
-  /** Whether the call is for the audit log, the console or the OpenAPI description. */
-  public static boolean takes(ApiCall call) {
-    return call.endpoint().filter(OWN::contains).isPresent();
+  @Override
+  public ApiReply loginLink(ApiCall call) {
+    return offThread(this::console).loginLink(call);
   }
 
-  /** Answers such a call after the core has authorized it. Does not block. */
-  public void answer(ApiCall call, Consumer<ApiReply> core) {
-    var _ = answer(call).exceptionally(ApiHttpHandler::failed).thenAccept(core);
+  @Override
+  public ApiReply describeConsole() {
+    return offThread(this::console).description();
   }
 
-  private CompletableFuture<ApiReply> answer(ApiCall call) {
-    if (call.isTo(Endpoints.AUDIT)) {
-      return backend.audit().answer(call);
-    } else if (call.isTo(ConsoleEndpoints.OPENAPI)) {
-      return CompletableFuture.supplyAsync(() -> LazyOpenApi.REPLY);
-    }
-    return CompletableFuture.supplyAsync(this::console).thenCompose(c -> c.answer(call));
+  @Override
+  public ApiReply closeConsole() {
+    return offThread(this::console).endSessions();
+  }
+
+  @Override
+  public ApiReply auditLog(ApiCall call) {
+    return backend.audit().answer(call).join();
+  }
+
+  @Override
+  public ApiReply openApi() {
+    return offThread(() -> LazyOpenApi.REPLY);
+  }
+
+  /** A viewer's call has a virtual thread, which must neither read files nor compute for long. */
+  private static <T> T offThread(Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work).join();
   }
 
   /** Generates the description at the first request. */
   private static final class LazyOpenApi {
-    static final ApiReply REPLY = ApiReply.ok(OpenApi.generate(ApiHandler.NODE_LOCAL));
+    static final ApiReply REPLY = ApiReply.ok(Routes.openApi());
   }
 
   private synchronized WebConsole console() {

@@ -2,11 +2,9 @@ package ha.daemon.http;
 
 import ha.api.ApiError.Kind;
 import ha.api.ConsoleClosed;
-import ha.api.ConsoleEndpoints;
 import ha.api.ConsoleLink;
 import ha.api.ConsoleMessages.NodeConsole;
 import ha.api.ConsoleRequest;
-import ha.api.Endpoints;
 import ha.api.ServerCertificate;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -95,16 +93,17 @@ public final class WebConsole implements AutoCloseable {
             this::look, 0, BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Answers an authorized call for a login link, for the console's state, or to close it. */
-  public CompletableFuture<ApiReply> answer(ApiCall call) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          if (call.isTo(ConsoleEndpoints.NODE_CONSOLE)) {
-            return describe();
-          }
-          return call.isTo(Endpoints.CONSOLE) ? link(call) : endAll();
-        },
-        thread);
+  /** Answers an authorized call for a login link. Blocks, as the next two methods do. */
+  ApiReply loginLink(ApiCall call) {
+    return CompletableFuture.supplyAsync(() -> link(call), thread).join();
+  }
+
+  ApiReply description() {
+    return CompletableFuture.supplyAsync(this::describe, thread).join();
+  }
+
+  ApiReply endSessions() {
+    return CompletableFuture.supplyAsync(this::endAll, thread).join();
   }
 
   /** Opens or closes the port asynchronously, after the cluster's setting has changed. */

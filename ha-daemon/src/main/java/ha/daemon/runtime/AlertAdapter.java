@@ -1,12 +1,13 @@
 package ha.daemon.runtime;
 
+import ha.api.AlertRelay;
 import ha.api.ApiError;
-import ha.api.Endpoints;
+import ha.api.Mailboxes;
 import ha.api.NodeAlerts;
-import ha.api.RequestError;
+import ha.api.Refusal;
 import ha.daemon.alert.Alerting;
+import ha.daemon.api.LocalHandlers;
 import ha.daemon.api.view.ApiView;
-import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.DaemonError;
 import ha.daemon.controller.event.CoreEffect;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Passes events to the alert thread. That thread and its state are created only when a recipient is
  * configured.
  */
-final class AlertAdapter implements AutoCloseable {
+final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
   private static final Duration MIN_CHECK_INTERVAL = Duration.ofMillis(200);
@@ -92,34 +93,44 @@ final class AlertAdapter implements AutoCloseable {
     }
   }
 
-  static boolean takes(ApiCall call) {
-    return call.path().startsWith(Endpoints.NODE_ALERTS.path());
+  @Override
+  public ApiReply recipients() {
+    return definitions.alerts().isEmpty()
+        ? ApiReply.ok(new NodeAlerts(config.node(), Instant.now(), false, List.of()))
+        : current().recipients();
   }
 
-  /** Thread-safe and blocking. */
-  ApiReply answer(ApiCall call) {
+  @Override
+  public Mailboxes share(Mailboxes theirs) throws Refusal {
+    return configured().share(theirs);
+  }
+
+  @Override
+  public ApiReply relay(AlertRelay relay) throws Refusal, InterruptedException {
+    return configured().relay(relay);
+  }
+
+  @Override
+  public ApiReply test(Optional<String> name, String author) throws Refusal, InterruptedException {
+    return configured().test(name, author);
+  }
+
+  private Alerting configured() throws Refusal {
     if (definitions.alerts().isEmpty()) {
-      return call.isTo(Endpoints.NODE_ALERTS)
-          ? ApiReply.ok(new NodeAlerts(config.node(), Instant.now(), false, List.of()))
-          : ApiReply.failed(
-              ApiError.Kind.NOT_FOUND,
-              DaemonError.NO_SUCH_RECIPIENT,
-              "no alert recipients are configured",
-              Fix.hactl("config", "edit")
-                  .after("to add one under 'alerts' (see docs/guides/monitoring/alerts.md), run"));
+      throw new Refusal(
+          ApiError.Kind.NOT_FOUND,
+          DaemonError.NO_SUCH_RECIPIENT,
+          "no alert recipients are configured",
+          Fix.hactl("config", "edit")
+              .after("to add one under 'alerts' (see docs/guides/monitoring/alerts.md), run"));
     }
-    try {
-      Alerting here = alerting.join();
-      here.use(definitions);
-      return here.answer(call);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return ApiReply.failed(
-          ApiError.Kind.TIMED_OUT,
-          RequestError.DAEMON_TIMEOUT,
-          "the daemon is shutting down",
-          Fix.hactl("status"));
-    }
+    return current();
+  }
+
+  private Alerting current() {
+    Alerting here = alerting.join();
+    here.use(definitions);
+    return here;
   }
 
   private void run() {

@@ -27,8 +27,7 @@ import ha.daemon.runtime.host.InstalledVersion;
 import ha.daemon.runtime.host.ServiceNotifier;
 import ha.daemon.runtime.host.StateDiskCheck;
 import ha.daemon.runtime.job.JobAdapter;
-import ha.daemon.runtime.loop.CoreSnapshot;
-import ha.daemon.runtime.loop.DaemonTasks;
+import ha.daemon.runtime.loop.CoreSnapshots;
 import ha.daemon.runtime.loop.Loop;
 import ha.daemon.runtime.loop.WorkerThreads;
 import ha.daemon.runtime.messaging.KeysAdapter;
@@ -37,6 +36,7 @@ import ha.daemon.runtime.metrics.MetricServer;
 import ha.daemon.secret.LocalClusterKeys;
 import ha.daemon.secret.SecretCalls;
 import ha.fencing.watchdog.RealTimePriority;
+import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.TaskScheduler;
 import ha.host.schedule.TaskScheduler.Urgency;
 import ha.membership.agreement.AgreementEffect;
@@ -61,6 +61,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -154,16 +155,16 @@ public final class Daemon implements AutoCloseable {
     nodeKeys = new KeysAdapter(config.node(), config.stateDirectory());
     nodeKeys.keys().witnesses(definitions.witnesses());
     LinksConfig links = linksConfig(definitions, keys.ring());
-    SecretCalls secrets = new SecretCalls(config.node(), keys, nodeKeys.keys(), fences, loop::call);
+    SecretCalls secrets = new SecretCalls(config.node(), keys, fences, loop::call);
     alerts = new AlertAdapter(config, definitions, failover, loop);
     jobs = new JobAdapter(config, tasks, agents.hostView(), loop::call);
     hardware = new HardwareAdapter(config.node(), fences, loop, tasks);
-    facts =
-        new NodeFactsAdapter(
-            config, blackBox, agents::lacks, secrets, alerts, jobs.requests(), loop);
+    doors = new Listeners(config, definitions, loop::call);
+    List<Object> handlers = new ArrayList<>(List.of(secrets, nodeKeys.keys(), alerts, doors));
+    handlers.addAll(jobs.routeHandlers());
+    facts = new NodeFactsAdapter(config, blackBox, agents::lacks, handlers, loop);
     fences.persistIn(config.stateDirectory(), blackBox);
     fences.use(definitions);
-    doors = new Listeners(config, definitions, loop::call);
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
     WarmUp.beforeLinksOpen(selfFence.hasWatchdog());
     // Open the links last, because the other nodes rely on this one as soon as it is reachable.
@@ -213,7 +214,7 @@ public final class Daemon implements AutoCloseable {
     host.tick(core.agreement().format(), now);
     doors.know(core.consoleAccess());
     alerts.loopIsAlive(core);
-    tasks.publish(CoreSnapshot.of(core, config.node(), fences.isFencing(), now));
+    tasks.publish(CoreSnapshots.of(core, config.node(), fences.isFencing(), now));
     fences.loopIsAlive(core, now);
     if (core.mayAct(now)) {
       fences.joined(core.incarnation());
@@ -388,9 +389,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.Fence e -> fences.fence(e);
       case CoreEffect.CancelFence e -> fences.cancel(e);
       case CoreEffect.AbortFence e -> fences.breakOff(e);
-      case CoreEffect.GatherFacts e when Listeners.takes(e.call()) ->
-          doors.answer(
-              e.call(), reply -> loop.post(new CoreEvent.FactsGathered(e.number(), reply)));
+
       case CoreEffect.AlertInput e -> alerts.tell(e);
       case CoreEffect.FactsRequest e -> facts.find(e);
       case CoreEffect.CheckFencing e -> fences.rounds().now(e.node());

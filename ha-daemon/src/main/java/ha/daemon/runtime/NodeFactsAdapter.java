@@ -10,6 +10,8 @@ import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.api.Product;
 import ha.api.RequestError;
+import ha.daemon.api.LocalHandlers;
+import ha.daemon.api.Routes;
 import ha.daemon.blackbox.BlackBox;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -21,11 +23,11 @@ import ha.daemon.runtime.host.DaemonUnit;
 import ha.daemon.runtime.host.HostCheckup;
 import ha.daemon.runtime.host.InstalledVersion;
 import ha.daemon.runtime.host.SharedCheckup;
-import ha.daemon.runtime.job.JobRequests;
 import ha.daemon.runtime.logging.RecentLog;
 import ha.daemon.runtime.loop.Loop;
-import ha.daemon.secret.SecretCalls;
+import ha.jobs.NodeServices;
 import ha.model.NodeName;
+import ha.model.definition.AccessRole;
 import ha.model.json.Json;
 import ha.model.message.Fix;
 import ha.model.system.TextFile;
@@ -45,14 +47,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Collects node-local facts from this and other nodes, and handles requests about this node's
- * secrets.
- */
-final class NodeFactsAdapter implements AutoCloseable {
+/** Answers the routes that run outside the core, and asks other nodes for their prerequisites. */
+final class NodeFactsAdapter implements LocalHandlers.HostCalls, AutoCloseable {
   private static final long MEBIBYTE = 1 << 20;
   private static final Logger LOG = LoggerFactory.getLogger(NodeFactsAdapter.class);
 
@@ -65,9 +65,7 @@ final class NodeFactsAdapter implements AutoCloseable {
   private final NodeConfig config;
   private final BlackBox blackBox;
   private final Function<NodeNeeds, List<Lack>> agents;
-  private final SecretCalls secrets;
-  private final AlertAdapter alerts;
-  private final JobRequests jobs;
+  private final NodeServices services;
   private final Loop loop;
   private final RecentLog log;
   private final SharedCheckup checkup;
@@ -79,19 +77,17 @@ final class NodeFactsAdapter implements AutoCloseable {
       NodeConfig config,
       BlackBox blackBox,
       Function<NodeNeeds, List<Lack>> agents,
-      SecretCalls secrets,
-      AlertAdapter alerts,
-      JobRequests jobs,
+      List<Object> otherHandlers,
       Loop loop) {
-    this.jobs = jobs;
-    this.alerts = alerts;
     this.config = config;
-    this.secrets = secrets;
     this.blackBox = blackBox;
     this.agents = agents;
     this.loop = loop;
     this.checkup = new SharedCheckup(() -> new HostCheckup(config, loop::call).run());
     this.log = RecentLog.begin(config.stateDirectory());
+    this.services =
+        new NodeServices(Stream.concat(Stream.of(this), otherHandlers.stream()).toList());
+    Routes.requireHandlers(services);
   }
 
   @Override
@@ -106,7 +102,7 @@ final class NodeFactsAdapter implements AutoCloseable {
   void find(CoreEffect.FactsRequest wanted) {
     boolean light =
         wanted instanceof CoreEffect.GatherFacts(long _, ApiCall call)
-            && Endpoints.isForViewers(call.method(), call.path());
+            && Routes.role(call) == AccessRole.VIEWER;
     Thread.Builder thread = light ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
     thread
         .name("facts")
@@ -118,7 +114,7 @@ final class NodeFactsAdapter implements AutoCloseable {
       return switch (wanted) {
         case CoreEffect.AskNodes(long _, CallResult.NeedsNodeQuery what) ->
             ApiReply.ok(what.answer().apply(answers(what.needs())));
-        case CoreEffect.GatherFacts(long _, ApiCall call) -> answer(call);
+        case CoreEffect.GatherFacts(long _, ApiCall call) -> Routes.answerLocally(call, services);
       };
     } catch (RuntimeException e) {
       return ApiReply.failed(
@@ -129,26 +125,24 @@ final class NodeFactsAdapter implements AutoCloseable {
     }
   }
 
-  private ApiReply answer(ApiCall call) {
-    if (call.isTo(Endpoints.RESTART_DAEMON)) {
-      return restart(call);
-    } else if (call.isTo(Endpoints.NODE_CHECKUP)) {
-      return checkup.answer(NodeCheckup.TIMEOUT);
-    } else if (SecretCalls.takes(call)) {
-      return secrets.answer(call);
-    } else if (JobRequests.takes(call)) {
-      return jobs.answer(call);
-    } else if (AlertAdapter.takes(call)) {
-      return alerts.answer(call);
-    }
-    return ApiReply.ok(
-        call.isTo(Endpoints.NODE_LACKS)
-            ? new NodeLacks(config.node(), agents.apply(call.read(NodeNeeds.class)))
-            : new NodeFacts(config.node(), Instant.now(), facts(), log.linesFor(call), boxLines()));
+  @Override
+  public ApiReply checkup() {
+    return checkup.answer(NodeCheckup.TIMEOUT);
   }
 
-  private ApiReply restart(ApiCall call) {
-    LOG.info("{} requested a restart of this daemon", call.author());
+  @Override
+  public NodeLacks lacks(NodeNeeds needs) {
+    return new NodeLacks(config.node(), agents.apply(needs));
+  }
+
+  @Override
+  public NodeFacts facts(ApiCall call) {
+    return new NodeFacts(config.node(), Instant.now(), hostFacts(), log.linesFor(call), boxLines());
+  }
+
+  @Override
+  public ApiReply restart(String author) {
+    LOG.info("{} requested a restart of this daemon", author);
     try {
       DaemonUnit.restart();
       return ApiReply.ok(new Here(config.node()));
@@ -184,7 +178,7 @@ final class NodeFactsAdapter implements AutoCloseable {
     }
   }
 
-  private SortedMap<String, String> facts() {
+  private SortedMap<String, String> hostFacts() {
     SortedMap<String, String> facts = new TreeMap<>();
     RuntimeMXBean java = ManagementFactory.getRuntimeMXBean();
     Runtime memory = Runtime.getRuntime();

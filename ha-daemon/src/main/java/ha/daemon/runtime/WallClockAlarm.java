@@ -1,6 +1,6 @@
 package ha.daemon.runtime;
 
-import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.PeriodicTask;
 import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.Durations;

@@ -5,12 +5,12 @@ import ha.api.KeyAcceptance;
 import ha.api.NodeKeyList;
 import ha.api.Refusal;
 import ha.daemon.call.DaemonError;
-import ha.membership.agreement.Build;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.links.KnownKeys;
 import ha.membership.links.LinksException;
 import ha.membership.links.NodeKey;
 import ha.membership.links.PrivateNodeKey;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.message.Fix;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * This node's private key and the public keys of the other nodes. From format {@link
- * Build#NODE_KEYS} on, a node's first authenticated key is pinned until an administrator accepts
+ * Formats#NODE_KEYS} on, a node's first authenticated key is pinned until an administrator accepts
  * another.
  *
  * <p>Nodes exchange keys outside the replicated log, because a node that missed a key change
@@ -105,7 +105,7 @@ public final class NodeKeys {
       }
       told.remove(news.getKey(), news.getValue());
     }
-    if (format >= Build.NODE_KEYS || !next.nodes().isEmpty()) {
+    if (format >= Formats.NODE_KEYS || !next.nodes().isEmpty()) {
       for (Map.Entry<NodeName, NodeKey> peer : links.proven().entrySet()) {
         if (!next.nodes().containsKey(peer.getKey())) {
           next = next.with(peer.getKey(), peer.getValue());
@@ -146,7 +146,7 @@ public final class NodeKeys {
   }
 
   /** Pins a key that an administrator has accepted. */
-  synchronized NodeKeyList accept(KeyAcceptance wanted, String author) throws Refusal {
+  public synchronized NodeKeyList accept(KeyAcceptance wanted, String author) throws Refusal {
     NodeName node = wanted.node();
     NodeKey key = new NodeKey(wanted.key());
     if (node.equals(self)) {
@@ -156,7 +156,7 @@ public final class NodeKeys {
           "this is " + node + " itself",
           Fix.advice("run the command on another node"));
     }
-    if (known.nodes().isEmpty() && format < Build.NODE_KEYS) {
+    if (known.nodes().isEmpty() && format < Formats.NODE_KEYS) {
       throw new Refusal(
           Kind.REFUSED,
           DaemonError.NODE_KEY_NOT_ACCEPTED,
@@ -185,7 +185,7 @@ public final class NodeKeys {
     return list();
   }
 
-  NodeKeyList list() {
+  public NodeKeyList list() {
     SortedMap<NodeName, String> others = new TreeMap<>();
     known.present().forEach((node, key) -> others.put(node, key.text()));
     others.remove(self);

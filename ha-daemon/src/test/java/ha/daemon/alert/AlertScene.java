@@ -5,9 +5,11 @@ import ha.api.ClusterStatus.DownService;
 import ha.api.Queries;
 import ha.api.QueryString;
 import ha.api.StatusProblem;
+import ha.daemon.api.Routes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEffect;
+import ha.jobs.NodeServices;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -215,12 +217,10 @@ final class AlertScene implements AutoCloseable {
 
   private CompletableFuture<ApiReply> call(ApiCall call) {
     NodeName node = QueryString.read(call.query(), Queries.OfNode.class).node();
-    try {
-      return CompletableFuture.completedFuture(
-          lies.getOrDefault(node, Objects.requireNonNull(nodes.get(node)).answer(call)));
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
+    return CompletableFuture.completedFuture(
+        lies.getOrDefault(
+            node,
+            Routes.answerLocally(call, NodeServices.of(Objects.requireNonNull(nodes.get(node))))));
   }
 
   @Override

@@ -15,7 +15,7 @@ import ha.api.ProgressPage;
 import ha.daemon.api.config.ApplyHandler;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -366,7 +366,7 @@ final class ApiHandlerTest extends HandlerScene {
     String yaml = YAML + "alerts: {team: {mail: root}}\n";
     String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
 
-    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Build.ALERTS - 1))).message())
+    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Formats.ALERTS - 1))).message())
         .contains("'alerts' is not supported until every node runs a newer version");
     assertThat(call(Endpoints.APPLY, "", body, leading()).getFirst())
         .isInstanceOf(ApiEffect.Commit.class);
@@ -377,7 +377,7 @@ final class ApiHandlerTest extends HandlerScene {
     String yaml = YAML.replaceFirst("name: test", "name: test, detection-most: 5s");
     String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
 
-    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Build.SILENCES - 1))).message())
+    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Formats.SILENCES - 1))).message())
         .contains("a minimum or maximum for 'detection' is not supported");
     assertThat(call(Endpoints.APPLY, "", body, leading()).getFirst())
         .isInstanceOf(ApiEffect.Commit.class);

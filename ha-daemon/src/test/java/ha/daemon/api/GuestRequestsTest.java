@@ -9,6 +9,7 @@ import ha.daemon.api.request.OperatorRequestHandler;
 import ha.daemon.api.status.GuestProblems.VmDiskOutdated;
 import ha.daemon.api.status.StatusBuilder;
 import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.Incarnation;
 import ha.model.Role;
 import ha.model.definition.AccessRole;
@@ -51,12 +52,12 @@ final class GuestRequestsTest extends HandlerScene {
 
   @Test
   void aForcedStopNeedsAVmAndAnUpgradedCluster() throws Refusal {
-    request(POWER_OFF, Build.TYPED_VMS);
+    request(POWER_OFF, Formats.TYPED_VMS);
     assertThat(record.history().getLast().text()).contains("forced power-off of web");
-    assertThatThrownBy(() -> request(POWER_OFF, Build.TYPED_VMS - 1))
+    assertThatThrownBy(() -> request(POWER_OFF, Formats.TYPED_VMS - 1))
         .hasMessageContaining("on all nodes");
     activeConfig = definitions();
-    assertThatThrownBy(() -> request(POWER_OFF, Build.TYPED_VMS))
+    assertThatThrownBy(() -> request(POWER_OFF, Formats.TYPED_VMS))
         .hasMessageContaining("applies only");
   }
 

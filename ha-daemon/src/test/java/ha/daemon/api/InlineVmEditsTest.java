@@ -12,7 +12,7 @@ import ha.api.NodeLacks.Lack;
 import ha.api.RequestError;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.runtime.config.ConfigLoader;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
@@ -167,7 +167,7 @@ final class InlineVmEditsTest extends HandlerScene {
                 Optional.empty(),
                 ""));
     assertThat(
-            error(call(Endpoints.APPLY, "", body, leadingIn(Build.TYPED_VMS - 1)))
+            error(call(Endpoints.APPLY, "", body, leadingIn(Formats.TYPED_VMS - 1)))
                 .is(RequestError.UPGRADE_REQUIRED))
         .isTrue();
     assertThat(answer(call(Endpoints.APPLY, "", body, leading()), ApplyAnswer.class).valid())

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.daemon.call.ApiEffect;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.json.Json;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,9 +17,9 @@ class RedfishUpgradeTest extends HandlerScene {
     String yaml = YAML.replace("fence_dummy", "redfish");
     String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
 
-    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Build.REDFISH - 1))).message())
+    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Formats.REDFISH - 1))).message())
         .contains("'redfish' is not supported until every node runs a newer version");
-    assertThat(call(Endpoints.APPLY, "", body, leadingIn(Build.REDFISH)))
+    assertThat(call(Endpoints.APPLY, "", body, leadingIn(Formats.REDFISH)))
         .anyMatch(ApiEffect.Commit.class::isInstance);
   }
 }

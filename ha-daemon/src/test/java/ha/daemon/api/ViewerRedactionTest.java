@@ -6,6 +6,7 @@ import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.jobs.JobUpdate;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobStep;
@@ -17,7 +18,6 @@ import ha.model.vm.PlannedVm;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
-import ha.storage.job.JobUpdate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +65,8 @@ final class ViewerRedactionTest extends HandlerScene {
         Optional.empty(),
         Optional.empty(),
         Optional.of(new PlannedVm(WEB, HypervisorType.KVM, "CANARY-xml", Optional.empty(), true)),
-        Optional.of(new VmTarget(WEB, Optional.of(spec), Optional.empty(), Optional.empty())));
+        Optional.of(new VmTarget(WEB, Optional.of(spec), Optional.empty(), Optional.empty())),
+        Optional.empty());
   }
 
   private String get(Endpoint<?, ?> endpoint, String user) {

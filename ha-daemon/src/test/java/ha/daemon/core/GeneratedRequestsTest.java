@@ -3,7 +3,6 @@ package ha.daemon.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApiError;
-import ha.api.ConsoleEndpoints;
 import ha.api.ConsoleMessages;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
@@ -15,6 +14,7 @@ import ha.api.Queries;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages;
 import ha.api.job.VolumeRequest;
+import ha.daemon.api.Routes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEffect;
@@ -210,10 +210,10 @@ final class GeneratedRequestsTest {
     private void createAndRevokeToken() {
       Instant until = Instant.parse("2030-01-01T00:00:00Z");
       sendValid(
-          ConsoleEndpoints.CREATE_TOKEN,
+          Endpoints.CREATE_TOKEN,
           new ConsoleMessages.TokenCreation(
               "t", AccessRole.VIEWER, "a".repeat(8), "0".repeat(64), until, ""));
-      sendValid(ConsoleEndpoints.REVOKE_TOKEN, new ConsoleMessages.TokenRevocation("t", ""));
+      sendValid(Endpoints.REVOKE_TOKEN, new ConsoleMessages.TokenRevocation("t", ""));
     }
 
     /** Random requests rarely name a peer, and are rarely sent by root. */
@@ -267,7 +267,7 @@ final class GeneratedRequestsTest {
               random.nextInt(10) == 0 ? Optional.of("192.0.2.1") : Optional.empty());
       last = call + " " + start(call.query()) + " " + start(call.body());
       Term term = bus.core(at).controller().term();
-      boolean outOfBounds = call.sizeError().or(call::boundsError).isPresent();
+      boolean outOfBounds = Routes.sizeError(call).or(call::boundsError).isPresent();
 
       for (ApiReply reply : bus.answers(bus.call(at, call))) {
         assertThat(reply.status())

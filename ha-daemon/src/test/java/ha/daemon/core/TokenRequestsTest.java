@@ -3,7 +3,6 @@ package ha.daemon.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApiError;
-import ha.api.ConsoleEndpoints;
 import ha.api.ConsoleMessages.ConsoleSetting;
 import ha.api.ConsoleMessages.ConsoleSwitch;
 import ha.api.ConsoleMessages.TokenCreation;
@@ -74,12 +73,12 @@ final class TokenRequestsTest {
   private ApiReply create(String name, Instant until) {
     TokenSecret secret = TokenSecret.generate();
     return send(
-        ConsoleEndpoints.CREATE_TOKEN,
+        Endpoints.CREATE_TOKEN,
         new TokenCreation(name, AccessRole.OPERATOR, secret.id(), secret.hash(), until, "why"));
   }
 
   private ApiReply revoke(String name) {
-    return send(ConsoleEndpoints.REVOKE_TOKEN, new TokenRevocation(name, "lost"));
+    return send(Endpoints.REVOKE_TOKEN, new TokenRevocation(name, "lost"));
   }
 
   private List<String> accepted(NodeName node) {
@@ -116,7 +115,7 @@ final class TokenRequestsTest {
 
   @Test
   void nodeThatRestartsAloneKnowsTheLastChangeButCannotMakeOne() throws IOException {
-    send(ConsoleEndpoints.ENABLE_CONSOLE, new ConsoleSwitch(true, ""));
+    send(Endpoints.ENABLE_CONSOLE, new ConsoleSwitch(true, ""));
     create("anna", UNTIL);
     create("carl", UNTIL);
     assertThat(revoke("carl").succeeded()).isTrue();
@@ -135,7 +134,7 @@ final class TokenRequestsTest {
 
     assertThat(NODES).allSatisfy(node -> assertThat(accepted(node)).containsExactly("anna"));
     assertThat(bus.core(follower).consoleAccess().enabled()).isTrue();
-    assertThat(send(ConsoleEndpoints.TOKENS, new Queries.All()).read(TokenList.class).provisional())
+    assertThat(send(Endpoints.TOKENS, new Queries.All()).read(TokenList.class).provisional())
         .isTrue();
     assertThat(revoke("anna").status()).isEqualTo(ApiError.Kind.NO_QUORUM.httpStatus());
   }
@@ -153,7 +152,7 @@ final class TokenRequestsTest {
     Function<String, ApiReply> withHash =
         hash ->
             send(
-                ConsoleEndpoints.CREATE_TOKEN,
+                Endpoints.CREATE_TOKEN,
                 new TokenCreation("twin", AccessRole.ADMIN, anna.id(), hash, UNTIL, ""));
     assertThat(withHash.apply("").body()).contains("SHA-256");
     assertThat(withHash.apply(anna.hash()).body()).contains("another token has this ID");
@@ -177,9 +176,9 @@ final class TokenRequestsTest {
   void enablingTwiceChangesNothing() {
     ConsoleSwitch on = new ConsoleSwitch(true, "");
 
-    assertThat(send(ConsoleEndpoints.ENABLE_CONSOLE, on))
+    assertThat(send(Endpoints.ENABLE_CONSOLE, on))
         .isEqualTo(ApiReply.ok(new ConsoleSetting(true, true)));
-    assertThat(send(ConsoleEndpoints.ENABLE_CONSOLE, on))
+    assertThat(send(Endpoints.ENABLE_CONSOLE, on))
         .isEqualTo(ApiReply.ok(new ConsoleSetting(true, false)));
   }
 }

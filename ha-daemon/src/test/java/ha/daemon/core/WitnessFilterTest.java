@@ -6,6 +6,7 @@ import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.daemon.api.Routes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.ControllerMessage;
@@ -86,7 +87,7 @@ final class WitnessFilterTest {
   @Test
   void witnessForwardsOnlyViewerCallsOfItsOwnUsers() {
     for (Endpoint<?, ?> endpoint : Endpoints.ALL) {
-      if (endpoint.role() != AccessRole.VIEWER) {
+      if (Routes.of(endpoint).role() != AccessRole.VIEWER) {
         assertThat(passedOn(endpoint, "root@carol")).contains("carol is a witness");
       }
       assertThat(passedOn(endpoint, "root@alice"))

@@ -18,7 +18,6 @@ import ha.api.Queries;
 import ha.api.Reply;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.model.definition.AccessRole;
 import ha.model.json.Json;
 import ha.posix.SystemCall;
 import java.io.IOException;
@@ -174,13 +173,7 @@ final class ApiServerTest {
       assertThat(server).isNotNull();
       var unknown =
           new Endpoint<>(
-              Endpoint.Method.GET,
-              "/v2/none",
-              Queries.All.class,
-              ConfigRevisions.class,
-              AccessRole.VIEWER,
-              Endpoint.Reach.ANY_DOOR,
-              "");
+              Endpoint.Method.GET, "/v2/none", Queries.All.class, ConfigRevisions.class, "");
 
       assertThat(kind(ask(unknown, new Queries.All()))).isEqualTo(Kind.NOT_FOUND);
     }

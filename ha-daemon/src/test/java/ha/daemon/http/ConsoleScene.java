@@ -3,7 +3,6 @@ package ha.daemon.http;
 import ha.api.AuditPage;
 import ha.api.ConsoleLink;
 import ha.api.ConsoleLogin;
-import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.ProgressPage;
 import ha.api.ServerCertificate;
@@ -137,24 +136,21 @@ abstract class ConsoleScene {
         backend.refusal(call).map(ApiReply::failed).orElse(reply));
   }
 
-  ApiReply ask(Endpoint<?, ?> endpoint) {
-    return console
-        .answer(
-            new ApiCall(
-                "POST",
-                endpoint.path(),
-                "",
-                "{}",
-                user + "@alice",
-                Optional.of(List.of()),
-                Optional.empty()))
-        .join();
+  ApiReply loginLink() {
+    return console.loginLink(
+        new ApiCall(
+            "POST",
+            Endpoints.CONSOLE.path(),
+            "",
+            "{}",
+            user + "@alice",
+            Optional.of(List.of()),
+            Optional.empty()));
   }
 
   /** The user's browser, with a new link. */
   Browser browser() {
-    return new Browser(
-        URI.create(Json.read(ask(Endpoints.CONSOLE).body(), ConsoleLink.class).link()));
+    return new Browser(URI.create(Json.read(loginLink().body(), ConsoleLink.class).link()));
   }
 
   Browser loggedIn() {

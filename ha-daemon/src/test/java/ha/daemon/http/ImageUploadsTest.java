@@ -10,7 +10,7 @@ import ha.api.job.VolumeRequest;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.NodeName;
-import ha.storage.host.ImageFiles;
+import ha.vm.image.ImageFiles;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

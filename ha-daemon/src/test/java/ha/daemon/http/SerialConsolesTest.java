@@ -3,7 +3,6 @@ package ha.daemon.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ha.api.Endpoints;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.http.SerialConsoles.PtyLauncher;
@@ -218,7 +217,7 @@ final class SerialConsolesTest extends ConsoleScene {
 
     userIsAdmin();
     SerialTab closed = new SerialTab(later, "vm0");
-    ask(Endpoints.CLOSE_CONSOLE);
+    console.endSessions();
     closed.awaitExit();
   }
 

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.ConsoleClosed;
-import ha.api.ConsoleEndpoints;
 import ha.api.ConsoleLogin;
 import ha.api.ConsoleMessages.NodeConsole;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Refusal;
 import ha.api.TokenSecret;
+import ha.daemon.api.Routes;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
 import ha.model.ledger.ApiToken;
@@ -46,7 +46,7 @@ final class TokenLoginTest extends ConsoleScene {
   }
 
   private NodeConsole state() {
-    return ask(ConsoleEndpoints.NODE_CONSOLE).read(NodeConsole.class);
+    return console.description().read(NodeConsole.class);
   }
 
   private String create(String name, AccessRole role) {
@@ -91,7 +91,8 @@ final class TokenLoginTest extends ConsoleScene {
         String method = endpoint.method().name();
         HttpRequest.Builder script =
             bearing(token, endpoint.path()).method(method, HttpRequest.BodyPublishers.noBody());
-        boolean may = role.includes(endpoint.role()) && endpoint.reach() == Endpoint.Reach.ANY_DOOR;
+        boolean may =
+            role.includes(Routes.of(endpoint).role()) && !Routes.of(endpoint).isSocketOnly();
         assertThat(List.of(browser.send(script), browser.send(method, endpoint.path(), "")))
             .as("%s: %s", role, endpoint.path())
             .extracting(HttpResponse::statusCode)
@@ -266,7 +267,7 @@ final class TokenLoginTest extends ConsoleScene {
   @Test
   void portFollowsTheSettingUnlessTheNodeForbidsIt() {
     Browser _ = session(create("anna", AccessRole.VIEWER));
-    assertThat(ask(Endpoints.CLOSE_CONSOLE).read(ConsoleClosed.class))
+    assertThat(console.endSessions().read(ConsoleClosed.class))
         .isEqualTo(new ConsoleClosed(ALICE, 1, true));
     start = URI.create(state().urls().getFirst());
     Browser _ = session(create("carl", AccessRole.VIEWER));

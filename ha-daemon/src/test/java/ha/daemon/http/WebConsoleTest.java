@@ -7,6 +7,7 @@ import ha.api.ConsoleClosed;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.ServerCertificate;
+import ha.daemon.api.Routes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.definition.AccessRole;
@@ -98,8 +99,8 @@ final class WebConsoleTest extends ConsoleScene {
       for (Endpoint<?, ?> endpoint : Endpoints.ALL) {
         boolean may =
             !role.isEmpty()
-                && Spelling.constant(AccessRole.class, role).includes(endpoint.role())
-                && endpoint.reach() == Endpoint.Reach.ANY_DOOR;
+                && Spelling.constant(AccessRole.class, role).includes(Routes.of(endpoint).role())
+                && !Routes.of(endpoint).isSocketOnly();
         assertThat(browser.send(endpoint.method().name(), endpoint.path(), "").statusCode())
             .as("%s: %s", role, endpoint.path())
             .isEqualTo(may ? 200 : 403);
@@ -148,8 +149,7 @@ final class WebConsoleTest extends ConsoleScene {
     after.cookie = before.cookie;
     assertThat(after.status("/v1/status")).isEqualTo(200);
 
-    assertThat(ask(Endpoints.CLOSE_CONSOLE))
-        .isEqualTo(ApiReply.ok(new ConsoleClosed(ALICE, 1, false)));
+    assertThat(console.endSessions()).isEqualTo(ApiReply.ok(new ConsoleClosed(ALICE, 1, false)));
 
     assertThat(kept).doesNotExist();
     assertThatThrownBy(
@@ -165,7 +165,7 @@ final class WebConsoleTest extends ConsoleScene {
     console.close();
     console = console(NodeConfig.Opening.NEVER, Optional.empty());
 
-    assertThat(ask(Endpoints.CONSOLE).body()).contains("REFUSED", "console: never");
+    assertThat(loginLink().body()).contains("REFUSED", "console: never");
   }
 
   @Test
@@ -176,20 +176,19 @@ final class WebConsoleTest extends ConsoleScene {
     String pem = CERTIFICATE.pem();
     int cut = pem.indexOf("-----BEGIN CERTIFICATE");
     String other = ServerCertificate.create("other", Duration.ofDays(1)).pem();
-    assertThat(ask(Endpoints.CONSOLE).body()).contains("own.pem does not exist");
+    assertThat(loginLink().body()).contains("own.pem does not exist");
 
     PrivateFiles.replace(own, pem.substring(cut));
-    assertThat(ask(Endpoints.CONSOLE).body())
-        .contains("own.pem: no unencrypted private key", "openssl pkey");
+    assertThat(loginLink().body()).contains("own.pem: no unencrypted private key", "openssl pkey");
     PrivateFiles.replace(own, pem.substring(cut) + other);
-    assertThat(ask(Endpoints.CONSOLE).body()).contains("the key does not match the first");
+    assertThat(loginLink().body()).contains("the key does not match the first");
     PrivateFiles.replace(own, other);
     assertThatThrownBy(browser()::logIn).hasCauseInstanceOf(IOException.class);
 
     PrivateFiles.replace(own, pem);
     assertThat(browser().logIn().statusCode()).as("renewed while open").isEqualTo(200);
     Files.setPosixFilePermissions(own, PosixFilePermissions.fromString("rw-r--r--"));
-    assertThat(ask(Endpoints.CONSOLE).body()).contains("chmod 600");
+    assertThat(loginLink().body()).contains("chmod 600");
   }
 
   // ---- events --------------------------------------------------------------------------------

@@ -10,9 +10,11 @@ import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.KeyRenewal;
 import ha.api.KeyRenewed;
+import ha.daemon.api.Routes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.fencing.device.DeviceBuild;
+import ha.jobs.NodeServices;
 import ha.membership.links.KeyFile;
 import ha.membership.links.KeyRing;
 import ha.membership.links.KeyStore;
@@ -76,9 +78,7 @@ class KeyChangeTest {
       store = new KeyStore(key(name), Optional.empty());
       ring = store.read();
       LocalClusterKeys keys = new LocalClusterKeys(store, ring, r -> ring = r);
-      wires.calls.put(
-          name,
-          new SecretCalls(name, keys, new HeardNodes().of(name, root), NO_DEVICES, wires::carry));
+      wires.calls.put(name, new SecretCalls(name, keys, NO_DEVICES, wires::carry));
     }
 
     String seals() {
@@ -135,13 +135,15 @@ class KeyChangeTest {
 
   private static ApiReply renew(SecretCalls calls, NodeName... without) {
     String body = Json.text(new KeyRenewal(List.of(without)));
-    return calls.answer(new ApiCall("POST", Endpoints.RENEW_KEY.path(), "", body, "root@alice"));
+    return Routes.answerLocally(
+        new ApiCall("POST", Endpoints.RENEW_KEY.path(), "", body, "root@alice"),
+        NodeServices.of(calls));
   }
 
   /** Returns alice's handler, which calls the other nodes through {@code others}. */
   private SecretCalls alice(Function<ApiCall, CompletableFuture<ApiReply>> others) {
     LocalClusterKeys keys = new LocalClusterKeys(node(ALICE).store, node(ALICE).ring, ring -> {});
-    return new SecretCalls(ALICE, keys, new HeardNodes().of(ALICE, root), NO_DEVICES, others);
+    return new SecretCalls(ALICE, keys, NO_DEVICES, others);
   }
 
   private void allHaveOnly(String key) {

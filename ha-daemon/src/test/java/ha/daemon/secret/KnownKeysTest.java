@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.KeyAcceptance;
-import ha.membership.agreement.Build;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.ledger.LedgerSnapshot;
 import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
 import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.json.Json;
@@ -49,7 +49,7 @@ class KnownKeysTest {
 
   private NodeKeys bob() {
     NodeKeys bob = begin(BOB, atBob);
-    bob.format(Build.NODE_KEYS);
+    bob.format(Formats.NODE_KEYS);
     bob.look();
     return bob;
   }
@@ -63,7 +63,7 @@ class KnownKeysTest {
   @Test
   void keysArePinnedPermanentlyOnceTheFormatSupportsThem() throws Exception {
     NodeKeys early = begin(BOB, atBob);
-    early.format(Build.NODE_KEYS - 1);
+    early.format(Formats.NODE_KEYS - 1);
     early.look();
     assertThat(atBob.required).isEmpty();
 

@@ -9,6 +9,7 @@ import ha.api.Endpoints;
 import ha.api.FencePasswordChange;
 import ha.api.FencePasswordChanged;
 import ha.api.FencePasswordChanged.OnNode;
+import ha.daemon.api.Routes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.fencing.device.Deadline;
@@ -20,6 +21,7 @@ import ha.fencing.ipmi.IpmiDeviceFactory;
 import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.MemoryPower;
 import ha.fencing.ipmi.sim.SimulatedBmc;
+import ha.jobs.NodeServices;
 import ha.membership.links.KeyFile;
 import ha.membership.links.KeyStore;
 import ha.model.DeviceId;
@@ -36,6 +38,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,10 +131,7 @@ class PasswordChangeTest {
       KeyFile.create(key);
       KeyStore store = new KeyStore(key, Optional.empty());
       LocalClusterKeys keys = new LocalClusterKeys(store, store.read(), ring -> {});
-      wires.calls.put(
-          name,
-          new SecretCalls(
-              name, keys, new HeardNodes().of(name, node.directory()), node, wires::carry));
+      wires.calls.put(name, new SecretCalls(name, keys, node, wires::carry));
     }
   }
 
@@ -142,9 +142,9 @@ class PasswordChangeTest {
 
   private ApiReply change(String password, boolean atDevice) {
     String body = Json.text(new FencePasswordChange(DEVICE, password, atDevice, List.of()));
-    return Optional.ofNullable(wires.calls.get(ALICE))
-        .orElseThrow()
-        .answer(new ApiCall("POST", Endpoints.FENCE_PASSWORD.path(), "", body, "root@alice"));
+    return Routes.answerLocally(
+        new ApiCall("POST", Endpoints.FENCE_PASSWORD.path(), "", body, "root@alice"),
+        NodeServices.of(Objects.requireNonNull(wires.calls.get(ALICE))));
   }
 
   private static FencePasswordChanged done(ApiReply reply) {

@@ -6,8 +6,10 @@ import ha.api.Endpoints;
 import ha.api.NodeStatus;
 import ha.api.Queries;
 import ha.api.QueryString;
+import ha.daemon.api.Routes;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.jobs.NodeServices;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
@@ -15,6 +17,7 @@ import ha.model.snapshot.Standing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +62,8 @@ final class Wires {
             new ApiError(
                 ApiError.Kind.TIMED_OUT, "no answer", "", "", "", Optional.empty(), List.of()));
     if (left > 0 || (left == 0 && onlyAnswerLost)) {
-      ApiReply done = Optional.ofNullable(calls.get(to)).orElseThrow().answer(call);
+      ApiReply done =
+          Routes.answerLocally(call, NodeServices.of(Objects.requireNonNull(calls.get(to))));
       reply = left > 0 ? done : reply;
     }
     left = left == Integer.MAX_VALUE ? left : left - 1;

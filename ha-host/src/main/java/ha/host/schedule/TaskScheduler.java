@@ -43,7 +43,7 @@ public final class TaskScheduler {
   /** One run of a task. An exception is logged, and does not end the repetition. */
   @FunctionalInterface
   public interface Work {
-    void run() throws InterruptedException;
+    public void run() throws InterruptedException;
   }
 
   private static final class Shared {
@@ -148,9 +148,9 @@ public final class TaskScheduler {
   }
 
   private record Repetition(long interval, long due) {
-    static final Repetition NONE = new Repetition(0, NEVER);
+    public static final Repetition NONE = new Repetition(0, NEVER);
 
-    static Repetition after(long now, long interval) {
+    public static Repetition after(long now, long interval) {
       return new Repetition(interval, now - Math.floorMod(now, interval) + interval);
     }
   }

@@ -6,6 +6,7 @@ import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
 import ha.membership.ledger.Meta;
 import ha.membership.ledger.PersistentState;
+import ha.model.Formats;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -159,7 +160,7 @@ final class AgreementState {
 
   /** Whether two-node fencing uses the timing of format 4, for compatibility with older peers. */
   boolean fencesAsInFormat4() {
-    return log.committedMembership().format() < Build.SAFE_FENCE_DELAY
+    return log.committedMembership().format() < Formats.SAFE_FENCE_DELAY
         || unsafe(Unsafe.SHORT_FENCE_DELAY);
   }
 

@@ -13,77 +13,11 @@ package ha.membership.agreement;
  * @param knows the maximum format that this daemon supports
  */
 public record Build(String version, int needs, int knows) {
-  /** The latest format. Format 1 added {@code FormatRaised}; later additions are listed below. */
+  /**
+   * The latest format. Format 1 added {@code FormatRaised}; {@link ha.model.Formats} lists the
+   * rest.
+   */
   public static final int NEWEST = 9;
-
-  /** From this format on, a leader may withdraw a command that it has sent. */
-  public static final int WITHDRAWN_ORDERS = 2;
-
-  /** From this format on, the configuration may contain access control rules. */
-  public static final int ACCESS = 3;
-
-  /** A large cluster uses heartbeat {@link Hubs} if all its daemons support this format. */
-  static final int HUBS = 4;
-
-  /** Daemons that support this format can read compact heartbeats, which are not JSON. */
-  public static final int COMPACT_BEATS = 4;
-
-  /**
-   * From this format on, heartbeat gaps are reported and recorded, and the failure detection
-   * timeout adapts to them.
-   */
-  public static final int SILENCES = 4;
-
-  /** From this format on, the configuration may contain alert recipients. */
-  public static final int ALERTS = 4;
-
-  /** From this format on, each node must authenticate with its own key. */
-  public static final int NODE_KEYS = 4;
-
-  /** From this format on, the cluster uses the longer default fence delay. */
-  static final int SAFE_FENCE_DELAY = 5;
-
-  /** From this format on, a leader may name its successor. */
-  static final int HANDOVER = 5;
-
-  /** From this format on, resources that keep failing are moved or blocked by default. */
-  public static final int FAILURE_LIMITS = 5;
-
-  /** From this format on, the cluster records whether a fence device belongs to its node. */
-  public static final int DEVICE_IDENTITY = 5;
-
-  /** From this format on, a webhook may have a format, a template and headers. */
-  public static final int WEBHOOK_FORMATS = 5;
-
-  /**
-   * From this format on, the configuration may use newer key names. It may also set a short failure
-   * detection timeout without setting a lease.
-   */
-  public static final int NEW_KEY_NAMES = 5;
-
-  /** From this format on, the default lease is derived from the failure detection timeout. */
-  public static final int AUTOMATIC_LEASE = 5;
-
-  /** From this format on, the configuration may use the fence agent {@code redfish}. */
-  public static final int REDFISH = 5;
-
-  /** From this format on, the whole cluster can be shut down with one request. */
-  public static final int CLUSTER_SHUTDOWN = 5;
-
-  /** From this format on, the cluster may use the requests and entries that protect replicas. */
-  public static final int REPLICA_SAFETY = 6;
-
-  /** From this format on, the cluster may use typed VMs and record their operations. */
-  public static final int TYPED_VMS = 7;
-
-  /** From this format on, the cluster may use the rules that keep one server running alone. */
-  public static final int SINGLE_FAILURES = 8;
-
-  /** From this format on, the log may contain tokens and the web console's setting. */
-  public static final int TOKENS = 8;
-
-  /** From this format on, two servers may suspend their tie-breaker, and use the keys of ADR 13. */
-  public static final int LAST_SERVER = 9;
 
   private static final int OLDEST = 0;
 

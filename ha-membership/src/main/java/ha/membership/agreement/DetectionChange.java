@@ -1,6 +1,7 @@
 package ha.membership.agreement;
 
 import ha.model.Durations;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.DetectionBounds;
@@ -41,7 +42,7 @@ final class DetectionChange {
   }
 
   private ClusterSettings active() {
-    return state.log.committedMembership().format() < Build.AUTOMATIC_LEASE
+    return state.log.committedMembership().format() < Formats.AUTOMATIC_LEASE
         ? configured.withLeaseOfFormat4()
         : configured;
   }

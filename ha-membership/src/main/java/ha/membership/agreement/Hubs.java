@@ -1,5 +1,6 @@
 package ha.membership.agreement;
 
+import ha.model.Formats;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.definition.ClusterSettings;
@@ -80,8 +81,8 @@ final class Hubs {
   }
 
   private boolean anyIsOld(List<PeerMessage.Beat> beats) {
-    return state.formats.own().knows() < Build.HUBS
-        || beats.stream().anyMatch(beat -> FormatNegotiation.of(beat).knows() < Build.HUBS);
+    return state.formats.own().knows() < Formats.HUBS
+        || beats.stream().anyMatch(beat -> FormatNegotiation.of(beat).knows() < Formats.HUBS);
   }
 
   private boolean couldLead(NodeName node) {

@@ -6,6 +6,7 @@ import ha.membership.ledger.LedgerSnapshot;
 import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
 import ha.membership.ledger.PersistentState;
+import ha.model.Formats;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
@@ -239,7 +240,7 @@ final class ReplicatedLog {
   void compact(long index, Term term, String fold) {
     boolean ours = index <= commit && has(new Position(term, index));
     boolean given =
-        state.electorate().isWitness(state.self) && tailMembership.format() >= Build.NODE_KEYS;
+        state.electorate().isWitness(state.self) && tailMembership.format() >= Formats.NODE_KEYS;
     if (!ours || given || index <= base.position().index()) {
       return;
     }

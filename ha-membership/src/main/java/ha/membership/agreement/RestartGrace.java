@@ -2,6 +2,7 @@ package ha.membership.agreement;
 
 import ha.membership.ledger.MembershipRecord;
 import ha.model.Durations;
+import ha.model.Formats;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -70,7 +71,7 @@ final class RestartGrace {
         && !state.twoNodes.isKnownEnded(node)) {
       Duration period =
           policy
-              .filter(_ -> state.log.committedMembership().format() >= Build.SINGLE_FAILURES)
+              .filter(_ -> state.log.committedMembership().format() >= Formats.SINGLE_FAILURES)
               .map(rule -> rule.period(node))
               .orElse(Duration.ZERO);
       port = new ClosedPort(period, heardAt.plus(state.settings.detection()), state.now);
@@ -192,7 +193,7 @@ final class RestartGrace {
   }
 
   boolean lends(MembershipRecord log) {
-    return log.format() >= Build.SINGLE_FAILURES
+    return log.format() >= Formats.SINGLE_FAILURES
         && policy.filter(RestartPolicy::isPossible).isPresent();
   }
 }

@@ -3,6 +3,7 @@ package ha.membership.agreement;
 import ha.membership.agreement.TakeoverPolicy.SoleWrites;
 import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
+import ha.model.Formats;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -79,14 +80,14 @@ final class TakeoverRight {
     if (policy == null
         || peer.isEmpty()
         || state.meta.lastMan().isPresent()
-        || state.log.tailMembership().format() < Build.SINGLE_FAILURES) {
+        || state.log.tailMembership().format() < Formats.SINGLE_FAILURES) {
       own = Optional.empty();
       ofPeer = Optional.empty();
       evaluated = List.of();
     } else if (!evaluated.equals(positions())) {
       evaluated = positions();
       List<LogEntry> pending = state.log.pending();
-      boolean upgraded = state.log.committedMembership().format() >= Build.SINGLE_FAILURES;
+      boolean upgraded = state.log.committedMembership().format() >= Formats.SINGLE_FAILURES;
       own =
           upgraded
               ? policy.own(
@@ -106,7 +107,7 @@ final class TakeoverRight {
    * fallback.
    */
   private static Fallback tolerated(MembershipRecord log, boolean suspended) {
-    if (log.format() < Build.LAST_SERVER) {
+    if (log.format() < Formats.LAST_SERVER) {
       return Fallback.NONE;
     }
     return suspended ? Fallback.TIE_BREAKER : Fallback.POWER_SWITCH;

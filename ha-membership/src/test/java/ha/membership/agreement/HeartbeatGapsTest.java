@@ -2,6 +2,7 @@ package ha.membership.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.Formats;
 import ha.model.definition.ClusterSettings;
 import ha.model.detection.Silence;
 import java.time.Duration;
@@ -125,7 +126,7 @@ final class HeartbeatGapsTest {
   @Test
   void nothingIsSentThatAnOlderDaemonCouldNotRead() {
     World older = new World(5, Set.of(), "alice", "bob", "carol");
-    older.host("bob").build = Host.NEW.limitedTo(Build.SILENCES - 1);
+    older.host("bob").build = Host.NEW.limitedTo(Formats.SILENCES - 1);
     older.startAll();
     older.loss = 0.05;
     older.run(Duration.ofSeconds(20));

@@ -2,6 +2,7 @@ package ha.membership.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.Formats;
 import ha.model.definition.ClusterSettings;
 import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** With {@code detection: 5s}, the lease is 800 ms until every node is upgraded, and 4 s then. */
 final class LeaseUpgradeTest {
-  private static final Build FORMAT_4 = Build.of("1").limitedTo(Build.AUTOMATIC_LEASE - 1);
+  private static final Build FORMAT_4 = Build.of("1").limitedTo(Formats.AUTOMATIC_LEASE - 1);
 
   private final World world =
       new World(
@@ -95,14 +96,14 @@ final class LeaseUpgradeTest {
         (host, effect) -> {
           if (effect instanceof AgreementEffect.Committed one
               && one.entry() instanceof LedgerEntry.FormatRaised raised
-              && raised.format() >= Build.AUTOMATIC_LEASE) {
+              && raised.format() >= Formats.AUTOMATIC_LEASE) {
             world.watcher = (_, _) -> {};
             world.at(delay, () -> isolateAndRestartTheOthers(host));
           }
         };
     upgradeCarol();
     world.run(Duration.ofSeconds(30));
-    assertThat(alice.view().build().needs()).isGreaterThanOrEqualTo(Build.AUTOMATIC_LEASE);
+    assertThat(alice.view().build().needs()).isGreaterThanOrEqualTo(Formats.AUTOMATIC_LEASE);
   }
 
   private void isolateAndRestartTheOthers(Host leader) {

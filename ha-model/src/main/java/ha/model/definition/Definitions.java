@@ -252,4 +252,12 @@ public record Definitions(
         .or(() -> DefinitionKeys.CLUSTER_OPTIONS.get(name).usual())
         .orElse("");
   }
+
+  /** The nodes that can run resources. */
+  public List<NodeName> servers() {
+    return nodes.values().stream()
+        .filter(node -> node.kind() == NodeDefinition.Kind.MEMBER)
+        .map(NodeDefinition::name)
+        .toList();
+  }
 }

@@ -29,11 +29,6 @@ public record BackupDetail(
         : "vm backup run " + subject.name();
   }
 
-  @Override
-  public boolean usesRepository() {
-    return true;
-  }
-
   /** The backup that the job has completed. */
   public static Optional<StoredBackup> stored(Job job) {
     return job.result().findings(ManifestStored.class).stream()

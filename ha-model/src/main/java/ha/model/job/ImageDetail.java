@@ -32,7 +32,7 @@ public record ImageDetail(
   public record ImageStored(String sha256) implements StepFinding {}
 
   public static Optional<ImageDetail> of(Job job) {
-    return job.plan().detail().filter(ImageDetail.class::isInstance).map(ImageDetail.class::cast);
+    return job.plan().detail(ImageDetail.class);
   }
 
   public boolean adds() {

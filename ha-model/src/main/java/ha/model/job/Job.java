@@ -48,6 +48,11 @@ public record Job(
   /** Identifies one step of one job. */
   public record StepId(long job, JobState state, int position) {}
 
+  /** Such as "job 7 (volume create web)". */
+  public String label() {
+    return "job " + id + " (" + plan.title() + ")";
+  }
+
   public StepId stepId() {
     return new StepId(id, state, position);
   }

@@ -18,9 +18,4 @@ public sealed interface JobDetail
   default Optional<SnapshotSpec> snapshot() {
     return Optional.empty();
   }
-
-  /** True if no backup may be deleted meanwhile. The first step must be WAIT_FOR_REPOSITORY. */
-  default boolean usesRepository() {
-    return false;
-  }
 }

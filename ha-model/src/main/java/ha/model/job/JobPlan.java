@@ -39,52 +39,6 @@ public record JobPlan(
     rollback = List.copyOf(rollback);
   }
 
-  /** A plan without a {@link JobDetail}. */
-  public JobPlan(
-      JobKind kind,
-      List<ManagedVolume> volumes,
-      List<JobStep> steps,
-      List<JobStep> rollback,
-      int pointOfNoReturn,
-      Optional<ManagedVolume.Backing> replaced,
-      Optional<Duration> testDuration,
-      Optional<PlannedVm> vm,
-      Optional<VmTarget> target) {
-    this(
-        kind,
-        volumes,
-        steps,
-        rollback,
-        pointOfNoReturn,
-        replaced,
-        testDuration,
-        vm,
-        target,
-        Optional.empty());
-  }
-
-  /** A plan without a {@link VmTarget}. */
-  public JobPlan(
-      JobKind kind,
-      List<ManagedVolume> volumes,
-      List<JobStep> steps,
-      List<JobStep> rollback,
-      int pointOfNoReturn,
-      Optional<ManagedVolume.Backing> replaced,
-      Optional<Duration> testDuration,
-      Optional<PlannedVm> vm) {
-    this(
-        kind,
-        volumes,
-        steps,
-        rollback,
-        pointOfNoReturn,
-        replaced,
-        testDuration,
-        vm,
-        Optional.empty());
-  }
-
   public JobPlan with(JobDetail value) {
     return new JobPlan(
         kind,
@@ -97,6 +51,10 @@ public record JobPlan(
         vm,
         target,
         Optional.of(value));
+  }
+
+  public <T extends JobDetail> Optional<T> detail(Class<T> type) {
+    return detail.filter(type::isInstance).map(type::cast);
   }
 
   public Optional<SnapshotSpec> snapshot() {

@@ -42,9 +42,4 @@ public record PruneDetail(
         .map(id -> "vm backup remove " + StoredBackup.shorten(id))
         .orElse("vm backup prune");
   }
-
-  @Override
-  public boolean usesRepository() {
-    return true;
-  }
 }

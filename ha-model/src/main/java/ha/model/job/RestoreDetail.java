@@ -18,9 +18,4 @@ public record RestoreDetail(
   public RestoreDetail {
     files = List.copyOf(files);
   }
-
-  @Override
-  public boolean usesRepository() {
-    return true;
-  }
 }

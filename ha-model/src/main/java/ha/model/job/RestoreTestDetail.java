@@ -18,10 +18,7 @@ public record RestoreTestDetail(
   public record BootSkipped(String reason) implements StepFinding {}
 
   public static Optional<RestoreTestDetail> of(Job job) {
-    return job.plan()
-        .detail()
-        .filter(RestoreTestDetail.class::isInstance)
-        .map(RestoreTestDetail.class::cast);
+    return job.plan().detail(RestoreTestDetail.class);
   }
 
   /** Why a test that has passed did not boot a guest; empty if it did. */
@@ -38,10 +35,5 @@ public record RestoreTestDetail(
   @Override
   public String title() {
     return "vm backup test " + subject.name();
-  }
-
-  @Override
-  public boolean usesRepository() {
-    return true;
   }
 }

@@ -8,6 +8,9 @@ import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.Term;
 import ha.model.backup.BackupStatus;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.OptionNames;
 import ha.model.detection.Experience;
 import ha.model.job.Job;
 import ha.model.outage.OutageLog;
@@ -376,5 +379,11 @@ public record ClusterRecord(
       FAILED,
       CONFIRMED
     }
+  }
+
+  /** Whether the whole cluster is in maintenance mode, by an override or by the configuration. */
+  public boolean inMaintenance(Definitions definitions) {
+    return override("maintenance").isPresent()
+        || AttributeSet.says(definitions.clusterOptions(), OptionNames.Cluster.MAINTENANCE, "true");
   }
 }

@@ -1,7 +1,7 @@
 package ha.simulation.oracle;
 
-import ha.membership.agreement.Build;
 import ha.model.Durations;
+import ha.model.Formats;
 import ha.model.Role;
 import ha.model.key.Spelling;
 import ha.model.ledger.ClusterRecord.OverrideFact;
@@ -257,7 +257,7 @@ public final class HealthyVmRule implements GuestObserver {
     if (!hasVm
         || recent.size() > 2
         || restart.compareTo(PROMPT_RESTART) > 0
-        || world.format() < Build.SINGLE_FAILURES) {
+        || world.format() < Formats.SINGLE_FAILURES) {
       unreachable(host, restart);
     }
   }

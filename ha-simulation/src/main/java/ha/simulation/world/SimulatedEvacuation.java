@@ -12,7 +12,7 @@ import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEvent;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.ResourceId;
 import ha.model.definition.HangingDiskTimeout;
 import ha.model.definition.UplinkSettings;
@@ -84,7 +84,7 @@ final class SimulatedEvacuation {
   }
 
   private void check() {
-    if (daemon.core().agreement().format() >= Build.SINGLE_FAILURES
+    if (daemon.core().agreement().format() >= Formats.SINGLE_FAILURES
         && UplinkSettings.areSetIn(daemon.definitions())) {
       reportUplink();
     }

@@ -1,78 +1,132 @@
 package ha.simulation.world;
 
+import ha.api.ApiError;
+import ha.api.Endpoint;
 import ha.api.Endpoints;
+import ha.api.job.HostInventory;
+import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.JobMessages.StepOutcome;
-import ha.api.job.JobMessages.StepReply;
 import ha.api.job.JobMessages.StepReport;
+import ha.api.job.JobMessages.StepVerdict;
+import ha.api.job.VolumeError;
+import ha.daemon.api.config.JobFeatures;
 import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
-import ha.daemon.controller.Controller;
+import ha.daemon.runtime.loop.CoreSnapshots;
+import ha.host.schedule.CoreSnapshot;
+import ha.host.schedule.DaemonTasks;
+import ha.host.schedule.TaskScheduler;
+import ha.jobs.runtime.JobEnvironment;
+import ha.jobs.runtime.JobRunner;
+import ha.model.backup.CronTimes;
 import ha.model.job.Job;
 import ha.model.json.Json;
-import ha.storage.job.JobWorker;
-import ha.storage.job.JobWorker.WorkerEffect;
-import ha.storage.job.RunnableJobs;
+import ha.policy.options.QuartzCron;
 import java.time.Duration;
-import java.util.HashSet;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** One daemon's job runner: the real worker, and steps that only take time. */
-final class SimulatedJobs {
+/** Runs a daemon's real job engine and schedules in virtual time. The steps only take time. */
+final class SimulatedJobs implements JobEnvironment {
   private final World world;
   private final SimulatedDaemon daemon;
-  private final JobWorker worker;
-  private final Set<Job.StepId> running = new HashSet<>();
+  private final Machine machine;
+  private final TaskScheduler scheduler;
+  private final DaemonTasks tasks;
+  private final Map<Job.StepId, Consumer<StepOutcome>> running = new HashMap<>();
 
   SimulatedJobs(World world, SimulatedDaemon daemon) {
     this.world = world;
     this.daemon = daemon;
-    this.worker = new JobWorker(daemon.machine().name());
+    machine = daemon.machine();
+    scheduler = new TaskScheduler(machine::mono, Runnable::run);
+    tasks = new DaemonTasks(scheduler, machine::mono, _ -> daemon.core().mayAct(machine.mono()));
+    var _ = new JobRunner(machine.name(), JobFeatures.ALL, tasks, this);
   }
 
   void poll() {
-    Controller controller = daemon.core().controller();
-    if (!controller.record().jobs().isEmpty()) {
-      world.storage().snapshots().keep(daemon);
-      List<Job> jobs =
-          RunnableJobs.on(daemon.machine().name(), controller.record(), controller.operations());
-      worker.poll(jobs, controller.isLeading(), daemon.machine().mono()).forEach(this::carryOut);
-    }
+    CoreSnapshot state = CoreSnapshots.of(daemon.core(), machine.name(), false, machine.mono());
+    world.storage().snapshots().keep(machine.name(), state);
+    tasks.publish(state);
+    scheduler.runDue();
   }
 
-  private void carryOut(WorkerEffect effect) {
-    switch (effect) {
-      case WorkerEffect.SendReport(StepReport report) ->
-          daemon.call(
-              ApiCall.to(Endpoints.REPORT_STEP, Json.text(report), "had@" + daemon.machine()),
-              reply ->
-                  worker.answered(
-                      report,
-                      Optional.of(reply)
-                          .filter(ApiReply::succeeded)
-                          .map(ok -> ok.read(StepReply.class).verdict()),
-                      daemon.machine().mono()));
-      case WorkerEffect.RunStep(Job job) -> {
-        running.add(job.stepId());
-        Duration time = world.storage().begin(daemon, job).dividedBy(world.jobSpeed());
-        daemon.later(
-            time.dividedBy(2),
-            () ->
-                worker.reached(
-                    job.stepId(), new StepOutcome.StepProgress(50), daemon.machine().mono()));
-        daemon.later(time, () -> end(job.stepId(), () -> world.storage().finish(daemon, job)));
-      }
-      case WorkerEffect.InterruptStep(Job.StepId step) ->
-          end(step, StepOutcome.StepInterrupted::new);
+  @Override
+  public Instant now() {
+    return machine.wall();
+  }
+
+  @Override
+  public CronTimes cronTimes() {
+    return new QuartzCron();
+  }
+
+  @Override
+  public void start(JobRequest request, Consumer<JobAnswer> accepted, Consumer<ApiError> refused) {
+    if (!world.storage().acceptsScheduledJobs) {
+      refused.accept(
+          ApiError.of(ApiError.Kind.REFUSED, VolumeError.VOLUME_BUSY, "the test starts all jobs"));
+      return;
     }
+    var group =
+        new HostInventory.VolumeGroup("ha", 50L << 30, 4 << 20, true, false, new TreeMap<>());
+    List<HostInventory> hosts =
+        world.machines().stream()
+            .filter(host -> host.daemon().isPresent())
+            .map(host ->
+                SimulatedStorage.inventory(
+                    host.name(), "10.0.1." + (host.index() + 1), List.of(group)))
+            .toList();
+    call(
+        Endpoints.SUBMIT_JOB,
+        new JobSubmission(request, hosts, new TreeMap<>()),
+        accepted,
+        refused);
+  }
+
+  @Override
+  public void report(StepReport report, Consumer<Optional<StepVerdict>> answered) {
+    call(
+        Endpoints.REPORT_STEP,
+        report,
+        reply -> answered.accept(Optional.of(reply.verdict())),
+        _ -> answered.accept(Optional.empty()));
+  }
+
+  private <Q extends Record, A> void call(
+      Endpoint<Q, A> endpoint, Q request, Consumer<A> answer, Consumer<ApiError> error) {
+    ApiCall call = ApiCall.to(endpoint, Json.text(request), "had@" + machine);
+    // Outside the task, because the scheduler would only log a failure of the core or of an oracle.
+    daemon.later(
+        Duration.ZERO,
+        () -> daemon.call(call, reply -> reply.deliver(endpoint.answer(), answer, error)));
+  }
+
+  @Override
+  public void run(Job job, Consumer<StepOutcome> reached) {
+    running.put(job.stepId(), reached);
+    Duration time = world.storage().begin(daemon, job).dividedBy(world.jobSpeed());
+    daemon.later(time.dividedBy(2), () -> reached.accept(new StepOutcome.StepProgress(50)));
+    daemon.later(time, () -> end(job.stepId(), () -> world.storage().finish(daemon, job)));
+  }
+
+  @Override
+  public void interrupt(Job.StepId step) {
+    end(step, StepOutcome.StepInterrupted::new);
   }
 
   private void end(Job.StepId step, Supplier<StepOutcome> outcome) {
-    if (running.remove(step)) {
+    Consumer<StepOutcome> reached = running.remove(step);
+    if (reached != null) {
       world.storage().ended(daemon);
-      worker.reached(step, outcome.get(), daemon.machine().mono());
+      reached.accept(outcome.get());
     }
   }
 }

@@ -1,19 +1,19 @@
 package ha.simulation.world;
 
 import ha.api.job.JobMessages.StepOutcome;
-import ha.daemon.runtime.job.SnapshotWatch;
+import ha.host.schedule.CoreSnapshot;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobResult;
 import ha.model.job.SnapshotFindings.GuestThawed;
 import ha.model.job.SnapshotFindings.SnapshotCreated;
-import ha.model.ledger.ClusterRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.SnapshotSpec;
 import ha.model.volume.VolumeSnapshot.SnapshotConsistency;
 import ha.model.volume.VolumeSnapshot.SnapshotDisk;
-import ha.storage.snapshot.SnapshotKeeper;
+import ha.vm.snapshot.SnapshotKeeper;
+import ha.vm.snapshot.SnapshotWatch;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -100,12 +100,9 @@ public final class SimulatedSnapshots {
   }
 
   /** Deletes snapshots that the cluster state no longer lists, as the real daemon does. */
-  void keep(SimulatedDaemon daemon) {
-    NodeName node = daemon.machine().name();
-    ClusterRecord record = daemon.core().controller().record();
-    if (!on(node).isEmpty()
-        && SnapshotWatch.mayDelete(daemon.core(), node, daemon.machine().mono())) {
-      on(node).retainAll(SnapshotKeeper.wanted(record, node));
+  void keep(NodeName node, CoreSnapshot state) {
+    if (!on(node).isEmpty() && SnapshotWatch.mayDelete(state, node)) {
+      on(node).retainAll(SnapshotKeeper.wanted(state.record(), node));
     }
   }
 

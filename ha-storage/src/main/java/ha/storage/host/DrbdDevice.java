@@ -25,7 +25,7 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
     return new DrbdDevice(tools, volume, Optional.of(disk));
   }
 
-  ManagedVolume disk() {
+  public ManagedVolume disk() {
     return volume.disk(number.orElse(0));
   }
 
@@ -66,7 +66,7 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
   }
 
   /** Only two replicas wait without a limit, because a resynchronization can take any time. */
-  void await(StorageTools.Check check) throws IOException, InterruptedException {
+  public void await(StorageTools.Check check) throws IOException, InterruptedException {
     if (volume.isSingle()) {
       StorageTools.await(
           SINGLE_TIMEOUT, "the replica is not ready; run: hactl volume show " + name(), check);
@@ -186,7 +186,7 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
     admin(role);
   }
 
-  String name() {
+  public String name() {
     return volume.name().value();
   }
 }

@@ -5,6 +5,7 @@ import ha.agents.Tools;
 import ha.agents.command.Command;
 import ha.host.drbd.DrbdAction;
 import ha.host.drbd.DrbdStatistics;
+import ha.jobs.NodeHandlers;
 import ha.model.NodeName;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
@@ -21,7 +22,29 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** The measuring steps of {@code hactl volume bench}. They write only to unused scratch volumes. */
-record FioBenchmark(StorageTools tools, JobPlan plan, NodeName self) {
+public record FioBenchmark(StorageTools tools, JobPlan plan, NodeName self, JobAction step) {
+  public static final NodeHandlers<FioBenchmark> HANDLERS =
+      new NodeHandlers<FioBenchmark>(run ->
+          new FioBenchmark(
+              new StorageTools(run.service(StorageHost.class)),
+              run.job().plan(),
+              run.self(),
+              run.step().action()))
+          .reporting(
+              JobAction.MEASURE_DISK,
+              s -> s.fio(s.scratch(0).on(s.self).orElseThrow().path(), 0, s.sizeMib()))
+          .reporting(
+              JobAction.MEASURE_ONE_WRITER,
+              s -> s.asPrimary(s.scratch(0), Optional.empty(), 0, s.sizeMib()))
+          .reporting(JobAction.MEASURE_TWO_WRITERS, FioBenchmark::twoWriters)
+          .reporting(
+              JobAction.MEASURE_BOTH_DIRECTIONS,
+              s ->
+                  s.asPrimary(
+                      s.scratch(s.side()), Optional.of(s.scratch(1 - s.side())), 0, s.sizeMib()))
+          .reporting(
+              JobAction.MEASURE_FILE_SYSTEM, s -> s.inFileSystem(s.scratch(2), s.sizeMib() / 4));
+
   private static final long MIB = 1 << 20;
   private static final String PEER_MISSING =
       "the other node did not start its part of the benchmark";
@@ -39,34 +62,29 @@ record FioBenchmark(StorageTools tools, JobPlan plan, NodeName self) {
     }
   }
 
-  JobResult measure(JobAction step) throws IOException, InterruptedException {
-    ManagedVolume first = plan.volumes().getFirst();
-    for (ManagedVolume volume : plan.volumes()) {
-      new Lvm(tools).requireUnused(volume, volume.on(self).orElseThrow());
-    }
-    int side = first.nodes().indexOf(self);
-    long all = first.bytes() / MIB;
-    return switch (step) {
-      case MEASURE_DISK -> fio(step, first.on(self).orElseThrow().path(), 0, all);
-      case MEASURE_ONE_WRITER -> asPrimary(step, first, Optional.empty(), 0, all);
-      // Two writers on the same blocks would only measure how DRBD handles conflicts.
-      case MEASURE_TWO_WRITERS ->
-          asPrimary(step, first, Optional.of(first), side * (all / 2), all / 2);
-      case MEASURE_BOTH_DIRECTIONS ->
-          asPrimary(
-              step, plan.volumes().get(side), Optional.of(plan.volumes().get(1 - side)), 0, all);
-      case MEASURE_FILE_SYSTEM -> inFileSystem(plan.volumes().getLast(), all / 4);
-      case JobAction other -> throw new IllegalArgumentException(other + " measures nothing");
-    };
+  /** Two writers on the same blocks would only measure how DRBD handles conflicts. */
+  private JobResult twoWriters() throws IOException, InterruptedException {
+    ManagedVolume volume = scratch(0);
+    return asPrimary(volume, Optional.of(volume), side() * (sizeMib() / 2), sizeMib() / 2);
+  }
+
+  private ManagedVolume scratch(int index) throws IOException, InterruptedException {
+    ManagedVolume volume = plan.volumes().get(index);
+    new Lvm(tools).requireUnused(volume, volume.on(self).orElseThrow());
+    return volume;
+  }
+
+  private int side() {
+    return plan.volumes().getFirst().nodes().indexOf(self);
+  }
+
+  private long sizeMib() {
+    return plan.volumes().getFirst().bytes() / MIB;
   }
 
   /** Both nodes start together: each waits until the other one has promoted {@code peers}. */
   private JobResult asPrimary(
-      JobAction step,
-      ManagedVolume volume,
-      Optional<ManagedVolume> peers,
-      long offsetMib,
-      long sizeMib)
+      ManagedVolume volume, Optional<ManagedVolume> peers, long offsetMib, long sizeMib)
       throws IOException, InterruptedException {
     DrbdDevice drbd = new DrbdDevice(tools, volume);
     drbd.awaitPeer("the scratch volume is not in sync", DrbdStatistics::isInSync);
@@ -75,7 +93,7 @@ record FioBenchmark(StorageTools tools, JobPlan plan, NodeName self) {
       new DrbdDevice(tools, peers.get())
           .awaitPeer(PEER_MISSING, state -> state.peerRole().equals("Primary"));
     }
-    JobResult result = fio(step, volume.device(), offsetMib, sizeMib);
+    JobResult result = fio(volume.device(), offsetMib, sizeMib);
     if (!drbd.is(DrbdStatistics::isInSync)) {
       throw new IOException("the replicas were disconnected during the measurement");
     }
@@ -94,10 +112,10 @@ record FioBenchmark(StorageTools tools, JobPlan plan, NodeName self) {
     tools.run(
         Duration.ofHours(1),
         List.of("dd", "if=/dev/zero", "of=" + file, "bs=1M", "count=" + sizeMib, "oflag=direct"));
-    return fio(JobAction.MEASURE_FILE_SYSTEM, file, 0, sizeMib);
+    return fio(file, 0, sizeMib);
   }
 
-  private JobResult fio(JobAction step, String file, long offsetMib, long sizeMib)
+  private JobResult fio(String file, long offsetMib, long sizeMib)
       throws IOException, InterruptedException {
     Duration duration = plan.testDuration().orElseThrow();
     List<String> command =

@@ -8,6 +8,7 @@ import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InspectedDisk;
 import ha.api.job.HostInventory.InventoryQuery;
 import ha.api.job.HostInventory.VolumeGroup;
+import ha.api.job.VmHost;
 import ha.host.drbd.DrbdDriver;
 import ha.host.drbd.DrbdDump;
 import ha.host.lvm.ExtentRange;
@@ -23,14 +24,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Takes the inventory of a node. It changes nothing. */
+/** Takes the inventory of a node's storage. It changes nothing. */
 public final class HostInspector {
   /** The Debian package of each program that a job may need. */
   public static final Map<String, String> PACKAGES =
@@ -63,33 +60,9 @@ public final class HostInspector {
     this.tools = new StorageTools(host);
   }
 
-  /**
-   * Stops its programs at the limit. Otherwise the abandoned queries of a slow node would delay
-   * each retry beyond the limit too.
-   */
   public HostInventory inventory(
-      NodeName node, List<String> addresses, InventoryQuery query, Duration limit)
-      throws IOException, InterruptedException, TimeoutException {
-    FutureTask<HostInventory> task = new FutureTask<>(() -> inventory(node, addresses, query));
-    Thread.ofPlatform().daemon().name("inventory").start(task);
-    try {
-      return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RuntimeException cause) {
-        throw cause;
-      }
-      throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
-    } finally {
-      task.cancel(true);
-    }
-  }
-
-  public HostInventory inventory(NodeName node, List<String> addresses, InventoryQuery query)
+      NodeName node, List<String> addresses, InventoryQuery query, Optional<VmHost> vm)
       throws IOException, InterruptedException {
-    if (query.image().isPresent()) {
-      return HostInventory.of(
-          node, addresses, new ImageInspector(tools, node).facts(query.image().get()));
-    }
     List<String> missing = missingPrograms();
     boolean hasLvm = !missing.contains(LvmDriver.PROGRAM);
     DrbdDump configuration =
@@ -129,9 +102,7 @@ public final class HostInspector {
         host.read(Ocfs2Files.CLUSTER_CONF),
         new OpenDevices(host)
             .among(found(DEVICE_NODE, String.join("\n", devices)).map(Integer::valueOf).toList()),
-        query.vm().isPresent()
-            ? Optional.of(new VmHostInspector(tools, node, query.vm().get()).inspect())
-            : Optional.empty());
+        vm);
   }
 
   /** {@code drbdadm dump all} fails if no resource is defined, depending on its version. */

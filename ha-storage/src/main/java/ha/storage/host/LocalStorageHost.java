@@ -17,17 +17,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The node on which this process runs. */
-public record LocalStorageHost(
-    Commands commands, String fenceHandler, ImageFiles images, HostView view)
+public record LocalStorageHost(Commands commands, String fenceHandler, HostView view)
     implements StorageHost {
   private static final int MAX_LISTED = 10_000;
 
-  public LocalStorageHost(Commands commands, String fenceHandler, ImageFiles images) {
-    this(commands, fenceHandler, images, new HostView(MonoClock.SYSTEM));
-  }
-
   public LocalStorageHost(Commands commands, String fenceHandler) {
-    this(commands, fenceHandler, ImageFiles.LOCAL);
+    this(commands, fenceHandler, new HostView(MonoClock.SYSTEM));
   }
 
   @Override

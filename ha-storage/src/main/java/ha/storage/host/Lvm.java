@@ -65,7 +65,7 @@ public record Lvm(StorageTools tools) {
   }
 
   /** Call this before anything that destroys data. */
-  void requireUnused(ManagedVolume volume, ManagedVolume.Backing replica)
+  public void requireUnused(ManagedVolume volume, ManagedVolume.Backing replica)
       throws IOException, InterruptedException {
     if (!isUnused(requireOwn(volume, replica))) {
       throw new IOException(replica.path() + " may already hold data, so it is left as it is");

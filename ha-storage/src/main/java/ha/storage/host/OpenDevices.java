@@ -13,12 +13,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Finds the users of DRBD devices. DRBD 8.4 does not report whether a device is open. */
-record OpenDevices(StorageHost host) {
+public record OpenDevices(StorageHost host) {
   private static final int DRBD_MAJOR = 147;
   private static final String XEN_BACKENDS = "/sys/bus/xen-backend/devices";
 
   /** How each of these devices is used, by its path. */
-  SortedMap<String, String> among(List<Integer> minors) throws IOException, InterruptedException {
+  public SortedMap<String, String> among(List<Integer> minors)
+      throws IOException, InterruptedException {
     SortedMap<String, String> open = new TreeMap<>();
     if (minors.isEmpty()) {
       return open;

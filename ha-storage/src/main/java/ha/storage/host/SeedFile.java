@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.util.Map;
 
 /** Writes and deletes this node's copy of a cloud-init seed. */
-record SeedFile(StorageTools tools, CloudInitSeed seed) {
+public record SeedFile(StorageTools tools, CloudInitSeed seed) {
 
   /** An existing file is complete, and a running guest may be using it. */
-  void write() throws IOException, InterruptedException {
+  public void write() throws IOException, InterruptedException {
     if (tools.succeeds("test", "-e", seed.path())) {
       return;
     }
@@ -24,7 +24,7 @@ record SeedFile(StorageTools tools, CloudInitSeed seed) {
     tools.run("sync", "-f", seed.path());
   }
 
-  void delete() throws IOException, InterruptedException {
+  public void delete() throws IOException, InterruptedException {
     tools.run("rm", "-rf", seed.path(), partial(), sources());
   }
 

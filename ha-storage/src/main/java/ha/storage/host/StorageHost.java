@@ -15,8 +15,4 @@ public interface StorageHost extends CheckedHost {
   default DiskFile open(String device, boolean writable) throws IOException {
     return LocalDiskFile.open(device, writable);
   }
-
-  default ImageFiles images() {
-    return ImageFiles.LOCAL;
-  }
 }

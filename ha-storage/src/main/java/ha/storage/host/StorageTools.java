@@ -30,7 +30,7 @@ public record StorageTools(StorageHost host) {
   /** Work without a result. */
   @FunctionalInterface
   public interface StorageTask {
-    void run() throws IOException, InterruptedException;
+    public void run() throws IOException, InterruptedException;
   }
 
   public void run(String... arguments) throws IOException, InterruptedException {
@@ -142,7 +142,7 @@ public record StorageTools(StorageHost host) {
   }
 
   /** Reads a tool's JSON. Some tools print notes before it. */
-  static <T> T json(String output, Class<T> type) throws IOException {
+  public static <T> T json(String output, Class<T> type) throws IOException {
     try {
       return ToolText.json(output, type);
     } catch (IllegalArgumentException e) {

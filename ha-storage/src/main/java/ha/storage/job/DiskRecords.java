@@ -1,5 +1,6 @@
 package ha.storage.job;
 
+import ha.jobs.JobContext;
 import ha.model.job.Job;
 import ha.model.job.JobStep;
 import ha.model.ledger.LedgerEntry;

@@ -4,6 +4,8 @@ import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.api.ResourceStatus;
 import ha.api.job.VolumeError;
+import ha.jobs.JobContext;
+import ha.jobs.LeaderStep;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.Job;
@@ -42,7 +44,7 @@ public record ReplicaRecords(JobContext context) {
     NodeName absent = current.peerOf(current.on(kept).orElseThrow()).node();
     if (current.complete()) {
       if (!context.isConfirmedOff(absent)) {
-        throw LeaderSteps.failure(
+        throw LeaderStep.failure(
             absent + " is no longer off; repeat the command when its replica is in sync");
       }
       requireCurrent(current.name(), kept);
@@ -55,17 +57,17 @@ public record ReplicaRecords(JobContext context) {
   }
 
   /** The new replica is the last one. Its mark is lifted when both agents see it in sync. */
-  List<LedgerEntry> add(Job job, ManagedVolume planned) throws Refusal {
+  public List<LedgerEntry> add(Job job, ManagedVolume planned) throws Refusal {
     ResourceId name = planned.name();
     NodeName node = planned.nodes().getLast();
-    JobEntries log = new JobEntries(context, job);
+    LeaderStep log = new LeaderStep(context, job);
     List<LedgerEntry> entries = new ArrayList<>();
     for (ClusterRecord.OverrideFact fact : context.record().overrides()) {
       if (fact.override() instanceof OperatorOverride.ReplicaBehind mark
           && mark.resource().equals(name)
           && planned.on(mark.node()).isEmpty()) {
         entries.add(
-            new LedgerEntry.OverrideLifted(context.at(), mark.key(), job.author(), log.reason()));
+            new LedgerEntry.OverrideLifted(context.at(), mark.key(), job.author(), job.label()));
       }
     }
     long epoch = context.record().position().index() + 1;
@@ -79,7 +81,7 @@ public record ReplicaRecords(JobContext context) {
     entries.addAll(log.configure(new VolumeResources(context, planned).allowedOnReplicas()));
     entries.add(
         new LedgerEntry.FailuresCleared(
-            context.at(), name, Optional.of(node), job.author(), log.reason()));
+            context.at(), name, Optional.of(node), job.author(), job.label()));
     return entries;
   }
 

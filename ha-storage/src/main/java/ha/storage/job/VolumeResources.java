@@ -4,6 +4,7 @@ import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.job.VolumeError;
+import ha.jobs.JobContext;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
@@ -77,7 +78,7 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
   }
 
   /** Gives a VM's volume its own entry in the section {@code resources}, unless it has one. */
-  YamlEdit listedIn(YamlEdit edit) throws YamlEdit.UnsafeEdit {
+  public YamlEdit listedIn(YamlEdit edit) throws YamlEdit.UnsafeEdit {
     return ResourceEntry.find(edit, volume.name().value()).isPresent()
         ? edit
         : put(edit, volume.name(), drbd());
@@ -282,7 +283,7 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
     return YamlEdit.of(context.yaml()).orElseThrow(() -> manualEdit(volume.name()));
   }
 
-  static Refusal manualEdit(ResourceId name) {
+  public static Refusal manualEdit(ResourceId name) {
     return new Refusal(
         ApiError.Kind.REFUSED,
         RequestError.MANUAL_EDIT_REQUIRED,

@@ -1,8 +1,4 @@
-/**
- * The job runner. It has no threads, clocks or I/O. Each node runs its own part of a job's current
- * step ({@link ha.storage.job.JobWorker}), and the leader records the results ({@link
- * ha.storage.job.JobLeader}).
- */
+/** The leader's steps for volumes, and their edits of the configuration. */
 @NullMarked
 package ha.storage.job;
 

@@ -4,6 +4,9 @@ import ha.api.Refusal;
 import ha.api.Replica;
 import ha.api.ResourceStatus;
 import ha.api.job.VolumeRequest.StorageTarget;
+import ha.jobs.JobContext;
+import ha.jobs.PlanBuilder;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Sizes;
@@ -15,7 +18,6 @@ import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
-import ha.storage.job.JobContext;
 import ha.storage.job.ReplicaRecords;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
  * <p>A new disk is zeroed and filled as a temporary volume. It joins the DRBD resource only when
  * its replicas are equal, so the other disks can fail over at any time.
  */
-final class DiskChanges {
+public final class DiskChanges {
   private final JobContext context;
   private final Preflight preflight;
   private final List<ManagedVolume> reserved = new ArrayList<>();
@@ -46,20 +48,20 @@ final class DiskChanges {
    * @param number an unused DRBD volume number
    * @param firmwareWriter present if the disk stores firmware state, which this node creates
    */
-  record NewDisk(
+  public record NewDisk(
       int number, long bytes, Optional<DiskImage> image, Optional<NodeName> firmwareWriter) {
-    NewDisk(int number, long bytes, Optional<DiskImage> image) {
+    public NewDisk(int number, long bytes, Optional<DiskImage> image) {
       this(number, bytes, image, Optional.empty());
     }
   }
 
-  DiskChanges(JobContext context, Preflight preflight) {
+  public DiskChanges(JobContext context, Preflight preflight) {
     this.context = context;
     this.preflight = preflight;
   }
 
   /** The first disk has the number 0. The caller's job must record the volume as complete. */
-  ManagedVolume create(
+  public ManagedVolume create(
       ResourceId name,
       StorageTarget target,
       List<NewDisk> disks,
@@ -72,12 +74,12 @@ final class DiskChanges {
             prepared(
                 allocator.get().allocate(name, first.bytes(), Optional.empty(), Optional.empty())));
     reserved.add(volume);
-    include(JobPlans.newDisk(volume, first));
+    include(VolumePlans.newDisk(volume, first));
     return withNewDisks(volume, disks.subList(1, disks.size()), JobAction.WRITE_CONFIGURATION);
   }
 
   /** Call this at most once. Afterward, the new devices have the role of the other disks. */
-  ManagedVolume add(ManagedVolume volume, List<NewDisk> disks) throws Refusal {
+  public ManagedVolume add(ManagedVolume volume, List<NewDisk> disks) throws Refusal {
     if (disks.isEmpty()) {
       return volume;
     }
@@ -96,7 +98,7 @@ final class DiskChanges {
               .with(VerifyState.NONE);
       reserved.add(disk);
       temporary.add(disk);
-      include(JobPlans.newDisk(disk, wanted));
+      include(VolumePlans.newDisk(disk, wanted));
       completion.add(recording(volume, wanted.number()));
       next = next.withDisk(wanted.number(), disk);
     }
@@ -104,9 +106,10 @@ final class DiskChanges {
     return planned(next);
   }
 
-  ManagedVolume grow(ManagedVolume volume, int number, long bytes, boolean libvirt) throws Refusal {
+  public ManagedVolume grow(ManagedVolume volume, int number, long bytes, boolean libvirt)
+      throws Refusal {
     ManagedVolume next = grown(volume, number, bytes);
-    include(JobPlans.grow(next, number, JobAction.RECORD_DISK, libvirt, true));
+    include(VolumePlans.grow(next, number, JobAction.RECORD_DISK, libvirt, true));
     return planned(next);
   }
 
@@ -117,16 +120,14 @@ final class DiskChanges {
         volume.fileSystem().isEmpty()
             && context.definitions().primitives().stream()
                 .anyMatch(vm -> vm.agent().toString().equals(HypervisorType.LIBVIRT_AGENT));
-    include(JobPlans.grow(next, 0, JobAction.RECORD, libvirt, context.upgraded()));
-    return new JobPlan(
-        JobPlan.JobKind.GROW,
-        List.of(next),
-        Stream.concat(preparation().stream(), completion.stream()).toList(),
-        rollback,
-        preparation().size(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    include(
+        VolumePlans.grow(
+            next, 0, JobAction.RECORD, libvirt, context.supports(Formats.REPLICA_SAFETY)));
+    return new PlanBuilder(next.name())
+        .add(preparation())
+        .undoneBy(rollback)
+        .add(completion)
+        .plan(JobPlan.JobKind.GROW, List.of(next));
   }
 
   private ManagedVolume grown(ManagedVolume current, int number, long bytes) throws Refusal {
@@ -151,7 +152,7 @@ final class DiskChanges {
             .filter(ResourceStatus.State.PROMOTED::equals)
             .count();
     if (promoted < (volume.hasClusterFileSystem() ? 2 : 1)) {
-      throw JobPlanner.notReady(
+      throw Preflight.notReady(
           "the volume '" + volume.name() + "' can grow only while it is promoted",
           Fix.hactl("explain", volume.name()));
     }
@@ -163,7 +164,7 @@ final class DiskChanges {
   }
 
   /** Deletes the data of a disk (S14). The job must not also add a disk. */
-  ManagedVolume delete(ManagedVolume current, int number) throws Refusal {
+  public ManagedVolume delete(ManagedVolume current, int number) throws Refusal {
     if (number == 0) {
       throw Preflight.invalid(
           "the first disk of '" + current.name() + "' can be deleted only with the whole volume",
@@ -184,31 +185,31 @@ final class DiskChanges {
   }
 
   /** The volumes to record when the job is accepted. */
-  List<ManagedVolume> reserved() {
+  public List<ManagedVolume> reserved() {
     return List.copyOf(reserved);
   }
 
   /** For {@link JobPlan#volumes}. */
-  List<ManagedVolume> volumes() {
+  public List<ManagedVolume> volumes() {
     return Stream.concat(result.stream(), temporary.stream()).toList();
   }
 
   /** The steps that {@link #rollback} can undo. */
-  List<JobStep> preparation() {
+  public List<JobStep> preparation() {
     return Stream.concat(preparation.stream(), dropping.stream()).toList();
   }
 
-  List<JobStep> rollback() {
+  public List<JobStep> rollback() {
     return List.copyOf(rollback);
   }
 
   /** The steps after the point of no return. */
-  List<JobStep> completion() {
+  public List<JobStep> completion() {
     return List.copyOf(completion);
   }
 
   /** Checks the disks of a new volume, and schedules its verification. */
-  ManagedVolume prepared(ManagedVolume volume) throws Refusal {
+  public ManagedVolume prepared(ManagedVolume volume) throws Refusal {
     SectorSizes sizes = new SectorSizes(preflight);
     for (ManagedVolume.Backing replica : volume.replicas()) {
       sizes.addNew(replica);
@@ -221,7 +222,7 @@ final class DiskChanges {
     if (volume.nodes().stream()
         .anyMatch(
             node -> context.replica(volume.name(), node).filter(Replica::isInSync).isEmpty())) {
-      throw JobPlanner.notReady(
+      throw Preflight.notReady(
           "the replicas of '" + volume.name() + "' are not both running, connected and up to date",
           Fix.hactl("volume", "show", volume.name()));
     }
@@ -278,7 +279,7 @@ final class DiskChanges {
     return new JobStep(JobAction.RECORD_DISK, volume.name(), List.of()).onDisk(number);
   }
 
-  private void include(JobPlans part) {
+  private void include(VolumePlans part) {
     preparation.addAll(part.steps.subList(0, part.pointOfNoReturn));
     completion.addAll(part.steps.subList(part.pointOfNoReturn, part.steps.size()));
     rollback.addAll(0, part.rollback);

@@ -1,11 +1,13 @@
 package ha.storage.plan;
 
-import static ha.storage.plan.JobPlanner.notReady;
+import static ha.storage.plan.Preflight.notReady;
 
 import ha.api.Refusal;
 import ha.api.Replica;
 import ha.api.job.HostInventory;
 import ha.api.job.VolumeRequest;
+import ha.jobs.JobContext;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
@@ -14,7 +16,6 @@ import ha.model.job.JobPlan;
 import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
-import ha.storage.job.JobContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -55,7 +56,7 @@ record DiskReplacement(
                 + " 'pvs' on "
                 + node
                 + " lists it.");
-        return JobPlans.moveDisk(withAllMoved(volume, moved.get()), moved.get());
+        return VolumePlans.moveDisk(withAllMoved(volume, moved.get()), moved.get());
       }
       warnings.add(
           "The volume cannot fail over while the replica is rebuilt. To avoid that, name a blank"
@@ -70,12 +71,12 @@ record DiskReplacement(
       next = next.withDisk(number, rebuilt(volume.disk(number), space));
     }
     ManagedVolume current = withCurrentAddresses(next);
-    return JobPlans.replaceDisk(
+    return VolumePlans.replaceDisk(
         current,
         old,
         preflight.configuresOcfs2(current, List.of(node)),
         inSync,
-        context.upgraded() && !current.equals(next));
+        context.supports(Formats.REPLICA_SAFETY) && !current.equals(next));
   }
 
   private ManagedVolume rebuilt(ManagedVolume disk, SpaceAllocator space) throws Refusal {
@@ -139,7 +140,7 @@ record DiskReplacement(
       return;
     }
     String inUse = "the replica of '" + name + "' on " + node + " still uses its disk";
-    if (!context.upgraded()) {
+    if (!context.supports(Formats.REPLICA_SAFETY)) {
       throw notReady(
           inUse + ", and a node runs a version that cannot move it", Fix.hactl("upgrade"));
     }

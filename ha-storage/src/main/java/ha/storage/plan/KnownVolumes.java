@@ -3,19 +3,21 @@ package ha.storage.plan;
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.job.VolumeError;
+import ha.jobs.JobContext;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.job.Job;
 import ha.model.job.JobPlan;
 import ha.model.message.Fix;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.storage.job.VolumeResources;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds the managed volume for a job, or refuses the job. */
-record KnownVolumes(Preflight preflight) {
-  ManagedVolume existing(ResourceId name) throws Refusal {
+public record KnownVolumes(Preflight preflight) {
+  public ManagedVolume existing(ResourceId name) throws Refusal {
     return preflight
         .context()
         .record()
@@ -28,21 +30,21 @@ record KnownVolumes(Preflight preflight) {
                 Fix.hactl("volume", "list")));
   }
 
-  ManagedVolume idle(ResourceId name) throws Refusal {
+  public ManagedVolume idle(ResourceId name) throws Refusal {
     ManagedVolume volume = existing(name);
     requireNoJob(volume);
     if (!volume.complete()) {
-      throw JobPlanner.notReady(
+      throw Preflight.notReady(
           "the volume '" + name + "' is incomplete", Fix.hactl("volume", "remove", name));
     }
     return volume;
   }
 
   /** As {@link #idle}, for a job that needs two replicas. */
-  ManagedVolume replicated(ResourceId name) throws Refusal {
+  public ManagedVolume replicated(ResourceId name) throws Refusal {
     ManagedVolume volume = idle(name);
     if (volume.isSingle()) {
-      throw JobPlanner.notReady(
+      throw Preflight.notReady(
           "the volume '" + name + "' has only one replica", Fix.hactl("volume", "replicate", name));
     }
     return volume;
@@ -55,28 +57,22 @@ record KnownVolumes(Preflight preflight) {
   }
 
   /** The data on a node that is off is recorded as an old replica, and is deleted later. */
-  JobPlan removal(ManagedVolume volume) {
+  public JobPlan removal(ManagedVolume volume) {
     List<NodeName> nodes = remainingNodes(volume);
     boolean leavesReplica =
-        nodes.size() == 1 && !volume.isSingle() && preflight.context().singleReplicas();
-    return JobPlans.remove(
+        nodes.size() == 1
+            && !volume.isSingle()
+            && preflight.context().supports(Formats.SINGLE_FAILURES);
+    return VolumePlans.remove(
         leavesReplica ? volume.onlyOn(nodes.getFirst()) : volume, nodes, leavesReplica);
   }
 
-  void requireNoJob(ManagedVolume volume) throws Refusal {
-    Job job = preflight.context().record().activeJob(volume.name()).orElse(null);
-    if (job != null) {
-      throw new Refusal(
-          Kind.CONFLICT,
-          VolumeError.VOLUME_BUSY,
-          "job " + job.id() + " (" + job.plan().title() + ") is still working on this volume",
-          Fix.hactl("jobs", "wait", job.id()),
-          Fix.hactl("jobs", "cancel", job.id()));
-    }
+  public void requireNoJob(ManagedVolume volume) throws Refusal {
+    preflight.context().locks().requireFree(VolumeJobs.LOCK, volume.name());
   }
 
   /** A second user would write to the disk without knowing of the first. */
-  ManagedVolume forNewVm(ResourceId name, ResourceId vm) throws Refusal {
+  public ManagedVolume forNewVm(ResourceId name, ResourceId vm) throws Refusal {
     ManagedVolume volume = idle(name);
     if (volume.fileSystem().isPresent()) {
       throw Preflight.invalid(
@@ -91,9 +87,17 @@ record KnownVolumes(Preflight preflight) {
   }
 
   /** The volume's nodes that are still in the cluster, and available. */
-  List<NodeName> remainingNodes(ManagedVolume volume) {
+  public List<NodeName> remainingNodes(ManagedVolume volume) {
     return preflight.available(volume.nodes()).stream()
         .filter(node -> preflight.context().definitions().nodes().containsKey(node))
         .toList();
+  }
+
+  /** The configured VM whose disks are on the volume. */
+  public static Optional<VmRecord> vmOn(ManagedVolume volume, JobContext context) {
+    return context.record().vms().stream()
+        .filter(vm -> vm.volumeId().equals(volume.id()))
+        .filter(vm -> context.definitions().vms().containsKey(vm.name()))
+        .findFirst();
   }
 }

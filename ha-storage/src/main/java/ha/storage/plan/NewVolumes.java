@@ -5,6 +5,7 @@ import ha.api.Refusal;
 import ha.api.job.HostInventory;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest.StorageTarget;
+import ha.jobs.JobContext;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Sha256;
@@ -15,7 +16,6 @@ import ha.model.vm.FirmwareVolume;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.volume.VolumeFileSystem;
-import ha.storage.job.JobContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Allocates the space, the DRBD minor and the port of the new volumes of one job. */
-final class NewVolumes {
+public final class NewVolumes {
   private static final long MIB = 1 << 20;
   private static final long MAX_BYTES = 1L << 50;
 
@@ -49,7 +49,7 @@ final class NewVolumes {
   private final Set<Integer> minors = new TreeSet<>();
   private final Map<Integer, String> portUsers = new TreeMap<>();
 
-  NewVolumes(JobContext context, Preflight preflight, StorageTarget target) throws Refusal {
+  public NewVolumes(JobContext context, Preflight preflight, StorageTarget target) throws Refusal {
     this.context = context;
     this.preflight = preflight;
     this.link = target.link();
@@ -61,7 +61,8 @@ final class NewVolumes {
   }
 
   /** Uses the volume groups of an existing volume. */
-  NewVolumes(JobContext context, Preflight preflight, ManagedVolume existing) throws Refusal {
+  public NewVolumes(JobContext context, Preflight preflight, ManagedVolume existing)
+      throws Refusal {
     this.context = context;
     this.preflight = preflight;
     this.link = Optional.empty();
@@ -83,7 +84,7 @@ final class NewVolumes {
     portUsers.put(volume.port(), "by the volume " + volume.name());
   }
 
-  static void requireSize(long bytes, Optional<VolumeFileSystem> fileSystem) throws Refusal {
+  public static void requireSize(long bytes, Optional<VolumeFileSystem> fileSystem) throws Refusal {
     long minimum =
         MIB
             * fileSystem
@@ -110,7 +111,7 @@ final class NewVolumes {
     }
   }
 
-  ManagedVolume allocate(
+  public ManagedVolume allocate(
       ResourceId name,
       long bytes,
       Optional<VolumeFileSystem> fileSystem,
@@ -125,7 +126,7 @@ final class NewVolumes {
   ManagedVolume allocateDisk(ManagedVolume owner, int number, long bytes) throws Refusal {
     ResourceId name = owner.diskName(number);
     if (context.record().volume(name).isPresent()) {
-      throw JobPlanner.notReady(
+      throw Preflight.notReady(
           "an earlier job has left the incomplete volume '" + name + "'",
           Fix.hactl("volume", "remove", name));
     }
@@ -140,7 +141,7 @@ final class NewVolumes {
   }
 
   /** Takes the space that a disk still needs to reach this size. */
-  ManagedVolume grow(ManagedVolume disk, long bytes) throws Refusal {
+  public ManagedVolume grow(ManagedVolume disk, long bytes) throws Refusal {
     long backingBytes = Math.max(disk.backingBytes(), backingBytes(bytes));
     for (ManagedVolume.Backing replica : disk.replicas()) {
       SpaceAllocator space = Objects.requireNonNull(spaces.get(replica.node()));
@@ -151,7 +152,7 @@ final class NewVolumes {
     return disk.withSize(bytes, backingBytes);
   }
 
-  long backingBytes(long usable) {
+  public long backingBytes(long usable) {
     return SpaceAllocator.backingBytes(
         usable,
         spaces.values().stream().mapToLong(SpaceAllocator::extentBytes).max().orElseThrow());
@@ -228,7 +229,7 @@ final class NewVolumes {
     for (NodeName node : spaces.keySet()) {
       List<ManagedVolume> old = new KnownVolumes(preflight).oldReplicas(name, node);
       if (!old.isEmpty()) {
-        throw JobPlanner.notReady(
+        throw Preflight.notReady(
             node + " still has an old replica named '" + name + "'",
             Fix.hactl("volume", "remove", old.getFirst().name()));
       }
@@ -283,7 +284,7 @@ final class NewVolumes {
     return port;
   }
 
-  static String address(HostInventory host, Optional<Integer> wanted) throws Refusal {
+  public static String address(HostInventory host, Optional<Integer> wanted) throws Refusal {
     int links = host.addresses().size();
     int link = wanted.orElse(links - 1);
     if (link < 0 || link >= links) {

@@ -7,14 +7,15 @@ import ha.api.ResourceStatus;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VolumeError;
-import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.host.drbd.DrbdDriver;
 import ha.host.lvm.LvmDriver;
+import ha.jobs.JobContext;
+import ha.jobs.JobDraft;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.definition.AttributeSet;
-import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition;
 import ha.model.message.Fix;
 import ha.model.system.HostPackages;
@@ -23,13 +24,12 @@ import ha.model.volume.VolumeFileSystem;
 import ha.storage.host.DrbdConfigFile;
 import ha.storage.host.HostInspector;
 import ha.storage.host.Ocfs2Files;
-import ha.storage.job.JobContext;
 import ha.storage.job.VolumeResources;
 import java.util.List;
 import java.util.Optional;
 
 /** The checks of a job's nodes that do not depend on where the volume is stored. */
-record Preflight(JobContext context, JobSubmission submission) {
+public record Preflight(JobContext context, JobSubmission submission) {
   private static final List<String> ALWAYS_NEEDED =
       List.of(
           LvmDriver.PROGRAM,
@@ -39,28 +39,25 @@ record Preflight(JobContext context, JobSubmission submission) {
           HostInventory.DRBD_MODULE,
           DrbdConfigFile.HANDLER);
 
-  /** The nodes that can run resources. */
-  List<NodeName> servers() {
-    return context.definitions().nodes().values().stream()
-        .filter(node -> node.kind() == NodeDefinition.Kind.MEMBER)
-        .map(NodeDefinition::name)
-        .toList();
+  public Preflight(JobDraft draft) {
+    this(draft.context(), draft.submission());
   }
 
   /**
    * Omits a node that is confirmed off, if another one remains. A job that nobody has requested
    * waits instead, because the node may only be rebooting.
    */
-  List<NodeName> available(List<NodeName> nodes) {
-    boolean automatic =
-        submission.request().request() instanceof VolumeRequest.ApplyVm apply && apply.automatic();
+  public List<NodeName> available(List<NodeName> nodes) {
+    boolean automatic = submission.request().request().needsAllNodes();
     List<NodeName> rest = nodes.stream().filter(node -> !context.isConfirmedOff(node)).toList();
-    return context.singleReplicas() && !automatic && !rest.isEmpty() ? rest : nodes;
+    return context.supports(Formats.SINGLE_FAILURES) && !automatic && !rest.isEmpty()
+        ? rest
+        : nodes;
   }
 
   /** The two nodes of a new volume, or the only available one. */
-  List<NodeName> pair(StorageTarget target) throws Refusal {
-    List<NodeName> all = servers();
+  public List<NodeName> pair(StorageTarget target) throws Refusal {
+    List<NodeName> all = context.definitions().servers();
     List<NodeName> pair =
         (target.nodes().isEmpty() ? all : target.nodes()).stream().distinct().sorted().toList();
     for (NodeName node : pair) {
@@ -70,7 +67,7 @@ record Preflight(JobContext context, JobSubmission submission) {
             "choose two of these nodes: " + Phrases.list(all));
       }
     }
-    if (pair.size() != 2 && !(all.size() == 1 && context.singleReplicas())) {
+    if (pair.size() != 2 && !(all.size() == 1 && context.supports(Formats.SINGLE_FAILURES))) {
       throw invalid(
           "a volume needs exactly two of the nodes that can run resources ("
               + Phrases.list(all)
@@ -93,8 +90,8 @@ record Preflight(JobContext context, JobSubmission submission) {
   }
 
   /** The inventory of a node that can take part in a job. */
-  HostInventory host(NodeName node) throws Refusal {
-    if (context.singleReplicas()
+  public HostInventory host(NodeName node) throws Refusal {
+    if (context.supports(Formats.SINGLE_FAILURES)
         && !context.members().contains(node)
         && !context.off().contains(node)) {
       throw unavailable(
@@ -196,7 +193,7 @@ record Preflight(JobContext context, JobSubmission submission) {
    * True if the job must write {@code cluster.conf} on these nodes. It never overwrites another
    * one.
    */
-  boolean configuresOcfs2(ManagedVolume volume, List<NodeName> nodes) throws Refusal {
+  public boolean configuresOcfs2(ManagedVolume volume, List<NodeName> nodes) throws Refusal {
     if (!volume.hasClusterFileSystem()) {
       return false;
     }
@@ -238,11 +235,15 @@ record Preflight(JobContext context, JobSubmission submission) {
     return unavailable(subject + " needs two online servers", Fix.hactl("status"));
   }
 
-  static Refusal invalid(String message, String advice) {
+  public static Refusal invalid(String message, String advice) {
     return new Refusal(Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
   }
 
   private static Refusal unavailable(String message, Fix fix) {
     return new Refusal(Kind.REFUSED, VolumeError.VOLUME_NODE_UNAVAILABLE, message, fix);
+  }
+
+  public static Refusal notReady(String message, Fix fix) {
+    return new Refusal(Kind.REFUSED, VolumeError.VOLUME_NOT_READY, message, fix);
   }
 }

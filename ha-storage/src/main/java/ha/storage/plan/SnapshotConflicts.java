@@ -3,12 +3,12 @@ package ha.storage.plan;
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.job.VolumeError;
+import ha.jobs.JobContext;
 import ha.model.NodeName;
 import ha.model.message.Fix;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeSnapshot;
-import ha.storage.job.JobContext;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -21,11 +21,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Chooses a volume group on one node, and tracks the space that one job takes from it. */
-final class SpaceAllocator {
+public final class SpaceAllocator {
   private static final long MIB = 1 << 20;
 
   /** LVM's default. */
-  static final long DEFAULT_EXTENT = 4 * MIB;
+  public static final long DEFAULT_EXTENT = 4 * MIB;
 
   private static final String GROUP_NAME = "ha";
 
@@ -49,7 +49,7 @@ final class SpaceAllocator {
    * The size of a backing device: DRBD's metadata needs one bit per 4 KiB, and less than 1 MiB
    * more.
    */
-  static long backingBytes(long usable, long extent) {
+  public static long backingBytes(long usable, long extent) {
     return Math.ceilDiv(usable + usable / 32_000 + MIB, extent) * extent;
   }
 
@@ -57,8 +57,8 @@ final class SpaceAllocator {
    * {@code known} are the managed volumes. A lost disk hides its volume group, but the name stays
    * taken.
    */
-  static SpaceAllocator of(HostInventory host, StorageTarget target, List<ManagedVolume> known)
-      throws Refusal {
+  public static SpaceAllocator of(
+      HostInventory host, StorageTarget target, List<ManagedVolume> known) throws Refusal {
     Optional<String> path = target.disk(host.node());
     if (path.isEmpty()) {
       return existing(
@@ -174,7 +174,7 @@ final class SpaceAllocator {
     }
   }
 
-  long extentBytes() {
+  public long extentBytes() {
     return group.extentBytes();
   }
 

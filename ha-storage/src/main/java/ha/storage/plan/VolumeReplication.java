@@ -3,22 +3,21 @@ package ha.storage.plan;
 import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.api.Replica;
-import ha.api.RequestError;
 import ha.api.ResourceStatus;
 import ha.api.job.HostInventory;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
+import ha.jobs.JobContext;
+import ha.jobs.JobDraft;
+import ha.jobs.PlanBuilder;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobStep;
-import ha.model.job.VmTarget;
 import ha.model.message.Fix;
-import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
-import ha.storage.job.JobContext;
 import ha.storage.job.ReplicaRecords;
 import ha.storage.job.VolumeResources;
 import java.util.ArrayList;
@@ -27,21 +26,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Plans {@code volume replicate} for one volume. Repeating the request continues a failed job. */
-record VolumeReplication(
+public record VolumeReplication(
     JobContext context,
     Preflight preflight,
     VolumeRequest.ReplicateVolume request,
     JobDraft draft) {
   /** Empty if the volume is stopped, or is in sync and has no VM. */
-  Optional<JobPlan> plan() throws Refusal {
-    if (!context.singleReplicas()) {
-      throw new Refusal(
-          ApiError.Kind.REFUSED,
-          RequestError.UPGRADE_REQUIRED,
-          "this command is not supported until every node runs a newer version of the daemon",
-          Fix.hactl("upgrade"));
-    }
-    List<NodeName> servers = preflight.servers();
+  public Optional<JobPlan> plan() throws Refusal {
+
+    List<NodeName> servers = context.definitions().servers();
     if (request.node().filter(node -> !servers.contains(node)).isPresent()) {
       throw Preflight.invalid(
           "'" + request.node().get() + "' is not one of the nodes that can run resources",
@@ -70,13 +63,13 @@ record VolumeReplication(
         volume.nodes().stream()
             .allMatch(
                 node -> context.replica(volume.name(), node).filter(Replica::isInSync).isPresent());
-    if (stopped || (inSync && vm(volume).isEmpty())) {
+    if (stopped || (inSync && KnownVolumes.vmOn(volume, context).isEmpty())) {
       return Optional.empty();
     }
     for (NodeName node : holders) {
       requireActive(node);
     }
-    return Optional.of(job(List.of(), JobPlans.synchronize(volume), List.of()));
+    return Optional.of(job(List.of(), VolumePlans.synchronize(volume), List.of()));
   }
 
   private JobPlan addReplica(ManagedVolume volume, NodeName source) throws Refusal {
@@ -102,12 +95,12 @@ record VolumeReplication(
     }
     ManagedVolume next = allocated(volume.onlyOn(source), node, old);
     draft.check(new VolumeResources(context, next).allowedOnReplicas());
-    return job(before, JobPlans.addReplica(next), old);
+    return job(before, VolumePlans.addReplica(next), old);
   }
 
   private NodeName destination(ManagedVolume volume, NodeName source) throws Refusal {
     List<NodeName> others =
-        preflight.servers().stream().filter(node -> !node.equals(source)).toList();
+        context.definitions().servers().stream().filter(node -> !node.equals(source)).toList();
     if (others.isEmpty()) {
       throw Preflight.invalid(
           "the cluster has only one server", "to add the second one, run: hactl init");
@@ -121,7 +114,7 @@ record VolumeReplication(
     requireActive(node);
     Preflight.requireDisksOn(request.target(), List.of(node));
     List<NodeName> allowed =
-        vm(volume)
+        KnownVolumes.vmOn(volume, context)
             .map(vm -> context.definitions().vms().get(vm.name()))
             .map(VmSpec::storageNodes)
             .orElse(List.of());
@@ -136,7 +129,7 @@ record VolumeReplication(
   private void requireActive(NodeName node) throws Refusal {
     preflight.host(node);
     if (context.isOnStandby(node)) {
-      throw JobPlanner.notReady(
+      throw Preflight.notReady(
           node + " is in standby, so it cannot run a replica", Fix.hactl("unstandby", node));
     }
   }
@@ -202,37 +195,11 @@ record VolumeReplication(
         .map(group -> group.logicalVolumes().get(replica.logicalVolume()));
   }
 
-  private Optional<VmRecord> vm(ManagedVolume volume) {
-    return context.record().vms().stream()
-        .filter(vm ->
-            vm.volumeId().equals(volume.id()) && context.definitions().vms().containsKey(vm.name()))
-        .findFirst();
-  }
-
-  /**
-   * The hypervisor is checked last, because a replica protects the data even if the VM cannot run.
-   */
-  private JobPlan job(List<JobStep> before, JobPlan copy, List<ManagedVolume> old) {
+  private static JobPlan job(List<JobStep> before, JobPlan copy, List<ManagedVolume> old) {
     ManagedVolume volume = copy.volumes().getFirst();
-    Optional<VmRecord> vm = vm(volume);
-    List<JobStep> steps = new ArrayList<>();
-    if (vm.filter(found -> found.spec().flag("ssh-setup")).isPresent()) {
-      steps.addAll(JobPlans.setUpSsh(volume).steps());
-    }
-    steps.addAll(before);
-    int pointOfNoReturn = steps.size() + copy.pointOfNoReturn();
-    steps.addAll(copy.steps());
-    vm.ifPresent(
-        found -> steps.add(new JobStep(JobAction.VALIDATE_VM, found.name(), volume.nodes())));
-    return new JobPlan(
-        JobPlan.JobKind.REPLICATE,
-        Stream.concat(Stream.of(volume), old.stream()).toList(),
-        steps,
-        copy.rollback(),
-        pointOfNoReturn,
-        copy.replaced(),
-        Optional.empty(),
-        Optional.empty(),
-        vm.map(found -> new VmTarget(found.name(), Optional.empty(), vm, Optional.empty())));
+    return new PlanBuilder(volume.name())
+        .add(before)
+        .then(copy)
+        .plan(JobPlan.JobKind.REPLICATE, Stream.concat(Stream.of(volume), old.stream()).toList());
   }
 }

@@ -1,7 +1,4 @@
-/**
- * Checks a request for a volume against the cluster state and the nodes' inventories, and turns it
- * into a job. It has no threads, clocks or I/O.
- */
+/** Declares and plans the jobs for volumes. */
 @NullMarked
 package ha.storage.plan;
 

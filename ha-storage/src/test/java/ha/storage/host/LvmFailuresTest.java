@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.model.volume.ManagedVolume;
-import ha.storage.TestVolumes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +53,7 @@ final class LvmFailuresTest implements StorageHost {
         {"vg_name":"ha", "lv_name":"web_grow", "lv_tags":"ha.volume=id100"}
         """;
     Lvm lvm = new Lvm(new StorageTools(this));
-    ManagedVolume web = TestVolumes.WEB;
+    ManagedVolume web = DrbdConfigFileTest.WEB;
     assertThatThrownBy(() -> lvm.removeAllExcept(web, web.replicas().getFirst()))
         .hasMessageContaining("failed/web");
     assertThat(targetsOf("lvremove")).containsExactly("failed/web", "ha/web_grow");

@@ -11,12 +11,12 @@ import ha.cli.Session;
 import ha.cli.command.support.PreviewOptions;
 import ha.cli.command.support.RequestOptions;
 import ha.cli.input.DefinitionsFile;
+import ha.host.domain.TypedVms;
 import ha.model.ResourceId;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
-import ha.vm.TypedVms;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 

@@ -3,11 +3,11 @@ package ha.cli.command.control;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
-import ha.api.ConsoleEndpoints;
 import ha.api.ConsoleMessages.TokenCreation;
 import ha.api.ConsoleMessages.TokenInfo;
 import ha.api.ConsoleMessages.TokenList;
 import ha.api.ConsoleMessages.TokenRevocation;
+import ha.api.Endpoints;
 import ha.api.NodeStatus;
 import ha.api.RequestError;
 import ha.api.TokenSecret;
@@ -104,7 +104,7 @@ public record TokenCommands(Context context) {
       Session session = new Session(context);
       TokenInfo token =
           session.ask(
-              ConsoleEndpoints.CREATE_TOKEN,
+              Endpoints.CREATE_TOKEN,
               new TokenCreation(name, granted, secret.id(), secret.hash(), until, reason));
       context.show(
           new CreatedToken(token.name(), token.role(), token.expires(), secret.text()),
@@ -115,7 +115,7 @@ public record TokenCommands(Context context) {
                     .formatted(name, Spelling.of(granted), Times.minute(until, context.zone())));
             page.gap().exactly(Line.of("  " + secret.text())).gap();
             page.add("Save it in a password manager now. It cannot be shown again.");
-            session.attempt(ConsoleEndpoints.TOKENS).done().ifPresent(all -> warn(all, page));
+            session.attempt(Endpoints.TOKENS).done().ifPresent(all -> warn(all, page));
           });
       return ExitCode.OK;
     }
@@ -135,7 +135,7 @@ public record TokenCommands(Context context) {
   private final class ListTokens implements Callable<Integer> {
     @Override
     public Integer call() {
-      TokenList list = new Session(context).ask(ConsoleEndpoints.TOKENS);
+      TokenList list = new Session(context).ask(Endpoints.TOKENS);
       context.show(
           list,
           page -> {
@@ -198,8 +198,7 @@ public record TokenCommands(Context context) {
     @Override
     public Integer call() {
       Session session = new Session(context);
-      TokenInfo token =
-          session.ask(ConsoleEndpoints.REVOKE_TOKEN, new TokenRevocation(name, reason));
+      TokenInfo token = session.ask(Endpoints.REVOKE_TOKEN, new TokenRevocation(name, reason));
       List<NodeName> offline = offlineServers(session);
       context.show(
           new RevokedToken(token, offline),

@@ -2,10 +2,10 @@ package ha.cli.command.inspect;
 
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
-import ha.api.ConsoleEndpoints;
 import ha.api.ConsoleMessages.ConsoleSetting;
 import ha.api.ConsoleMessages.ConsoleSwitch;
 import ha.api.ConsoleMessages.NodeConsole;
+import ha.api.Endpoints;
 import ha.api.NodeStatus;
 import ha.api.Queries;
 import ha.api.Reply;
@@ -43,7 +43,7 @@ record PermanentConsole(Context context, Session session) {
       SortedMap<NodeName, String> missing) {}
 
   int set(ConsoleSwitch request) {
-    ConsoleSetting setting = session.ask(ConsoleEndpoints.ENABLE_CONSOLE, request);
+    ConsoleSetting setting = session.ask(Endpoints.ENABLE_CONSOLE, request);
     ClusterStatus status = session.status();
     List<NodeConsole> nodes = new ArrayList<>();
     SortedMap<NodeName, String> missing = new TreeMap<>();
@@ -68,7 +68,7 @@ record PermanentConsole(Context context, Session session) {
   private Reply<NodeConsole> query(NodeName node, boolean enabled) {
     for (int i = 1; ; i++) {
       Reply<NodeConsole> reply =
-          session.attempt(ConsoleEndpoints.NODE_CONSOLE, new Queries.OfNode(node), context.grace());
+          session.attempt(Endpoints.NODE_CONSOLE, new Queries.OfNode(node), context.grace());
       if (i == MAX_QUERIES || reply.done().filter(c -> c.enabled() != enabled).isEmpty()) {
         return reply;
       }

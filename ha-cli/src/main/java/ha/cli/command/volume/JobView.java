@@ -1,20 +1,24 @@
 package ha.cli.command.volume;
 
+import ha.backup.BackupJobs;
+import ha.backup.restore.RestoreJobs;
 import ha.cli.text.DiffView;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
+import ha.jobs.JobLocks;
+import ha.jobs.JobTypes;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.job.ImageDetail;
 import ha.model.job.Job;
+import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
-import ha.model.job.RepositoryQueue;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
 import java.time.Instant;
@@ -53,7 +57,10 @@ final class JobView {
 
   /** Names the job for which {@code job} waits, if it is in the queue of the backup repository. */
   static Optional<String> queued(Job job, List<Job> all) {
-    return new RepositoryQueue(all)
+    if (job.step().filter(step -> step.action() == JobAction.WAIT_FOR_REPOSITORY).isEmpty()) {
+      return Optional.empty();
+    }
+    return new JobLocks(new JobTypes(List.of(BackupJobs.TYPES, RestoreJobs.TYPES), List.of()), all)
         .blocker(job)
         .map(other ->
             "job %d waits for job %d (%s)".formatted(job.id(), other.id(), other.plan().title())

@@ -16,7 +16,7 @@ import ha.daemon.api.whatif.FailoverCheck;
 import ha.daemon.call.CallResult;
 import ha.daemon.controller.leader.ObsoleteFailures;
 import ha.daemon.controller.plan.Decider;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AlertDefinition;
@@ -80,7 +80,7 @@ public final class ApplyHandler {
     requireCurrentBase(request, base);
     ReadResult read = reader.apply(request.file(), request.yaml());
     List<Finding> findings = new ArrayList<>(read.findings());
-    if (s.format() < Build.NEW_KEY_NAMES) {
+    if (s.format() < Formats.NEW_KEY_NAMES) {
       findings.addAll(YamlReader.errorsBeforeUpgrade(request.file(), request.yaml()));
     }
     if (read.definitions().isPresent()) {
@@ -287,9 +287,9 @@ public final class ApplyHandler {
   }
 
   private static void requireFencingFormat(ApiView s, Definitions next) throws Refusal {
-    requireFormat(Build.SINGLE_FAILURES, AutomaticWatchdogs.areSetIn(next), "'auto-timeout'", s);
+    requireFormat(Formats.SINGLE_FAILURES, AutomaticWatchdogs.areSetIn(next), "'auto-timeout'", s);
     requireFormat(
-        Build.LAST_SERVER,
+        Formats.LAST_SERVER,
         next.fenceDevices().values().stream()
             .filter(device -> device.has(DeviceTrait.MESSAGE_DISK))
             .flatMap(device -> device.parameters().keySet().stream())
@@ -297,7 +297,7 @@ public final class ApplyHandler {
         "a fence disk with 'nfs' or 'auto-timeout'",
         s);
     requireFormat(
-        Build.LAST_SERVER,
+        Formats.LAST_SERVER,
         next.clusterOption(HangingDiskTimeout.KEY).isPresent(),
         "'" + HangingDiskTimeout.KEY + "'",
         s);
@@ -308,7 +308,7 @@ public final class ApplyHandler {
             .distinct()
             .count();
     requireFormat(
-        Build.SINGLE_FAILURES,
+        Formats.SINGLE_FAILURES,
         linkCounts > 1 && !next.witnesses().isEmpty(),
         "a witness with fewer links than the servers",
         s);
@@ -316,59 +316,59 @@ public final class ApplyHandler {
 
   /** Refuses keys that an older daemon of the cluster could not read. */
   private static void requireKnownKeys(ApiView s, Definitions next) throws Refusal {
-    requireFormat(Build.ACCESS, !next.access().isEmpty(), "'access'", s);
+    requireFormat(Formats.ACCESS, !next.access().isEmpty(), "'access'", s);
     requireFormat(
-        Build.SILENCES,
+        Formats.SILENCES,
         next.cluster().range().written(),
         "a minimum or maximum for 'detection'",
         s);
     requireFormat(
-        Build.REDFISH,
+        Formats.REDFISH,
         next.fenceDevices().values().stream().anyMatch(FenceDeviceDefinition::isRedfish),
         "the fence agent 'redfish'",
         s);
     requireFormat(
-        Build.REPLICA_SAFETY,
+        Formats.REPLICA_SAFETY,
         ResyncRates.areSetIn(next),
         "'resync-min-rate' or 'resync-max-rate'",
         s);
-    requireFormat(Build.TYPED_VMS, !next.vms().isEmpty(), "'vms'", s);
+    requireFormat(Formats.TYPED_VMS, !next.vms().isEmpty(), "'vms'", s);
     for (String key : VmEdits.newParametersIn(next)) {
-      requireFormat(Build.TYPED_VMS, true, "the parameter '" + key + "'", s);
+      requireFormat(Formats.TYPED_VMS, true, "the parameter '" + key + "'", s);
     }
     String grace = RestartGraceSettings.OPTION;
     requireFormat(
-        Build.SINGLE_FAILURES, next.clusterOption(grace).isPresent(), "'" + grace + "'", s);
+        Formats.SINGLE_FAILURES, next.clusterOption(grace).isPresent(), "'" + grace + "'", s);
     requireFormat(
-        Build.SINGLE_FAILURES,
+        Formats.SINGLE_FAILURES,
         UplinkSettings.areSetIn(next),
         "'uplink-failover' or 'uplink-delay'",
         s);
     requireFormat(
-        Build.SINGLE_FAILURES,
+        Formats.SINGLE_FAILURES,
         next.vms().values().stream().anyMatch(vm -> vm.values().containsKey(VmSpec.FREEZE)),
         "'freeze'",
         s);
     requireFormat(
-        Build.SINGLE_FAILURES,
+        Formats.SINGLE_FAILURES,
         next.vms().values().stream().anyMatch(VmSpec::usesLibraryOrOva),
         "an image from the library or from an OVA",
         s);
     requireFormat(
-        Build.SINGLE_FAILURES,
+        Formats.SINGLE_FAILURES,
         MigrationSettings.areSetIn(next),
         "'private-migration-network' or 'migration-bandwidth'",
         s);
     requireFencingFormat(s, next);
-    requireFormat(Build.SINGLE_FAILURES, next.backup().isPresent(), "'backup'", s);
+    requireFormat(Formats.SINGLE_FAILURES, next.backup().isPresent(), "'backup'", s);
     requireFormat(
-        Build.SINGLE_FAILURES,
+        Formats.SINGLE_FAILURES,
         next.clusterOption(TakeoverWindow.KEY).isPresent(),
         "'" + TakeoverWindow.KEY + "'",
         s);
-    requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
+    requireFormat(Formats.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
     requireFormat(
-        Build.WEBHOOK_FORMATS,
+        Formats.WEBHOOK_FORMATS,
         next.alerts().values().stream()
             .anyMatch(a -> a.channel() instanceof AlertDefinition.ByWebhook w && w.isCustomized()),
         "'format', 'template' or 'headers' of a webhook",

@@ -7,17 +7,18 @@ import ha.api.PlanSummary;
 import ha.api.Refusal;
 import ha.api.VmErrors;
 import ha.daemon.api.view.ApiView;
+import ha.host.domain.TypedVms;
+import ha.jobs.JobLocks;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition;
 import ha.model.snapshot.GuestDigest;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
-import ha.storage.job.VmJobs;
 import ha.vm.InvalidVmException;
-import ha.vm.TypedVms;
 import ha.vm.VmChange;
 import ha.vm.VmPlanner;
+import ha.vm.job.VmJobs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
     edited.addAll(next.vms().keySet());
     edited.removeIf(name -> Objects.equals(before.get(name), next.vms().get(name)));
     for (ResourceId name : edited) {
-      new VmJobs(view.record()).requireIdle(name);
+      new JobLocks(JobFeatures.ALL, view.record().jobs()).requireFree(VmJobs.LOCK, name);
       VmSpec spec = next.vms().get(name);
       if (spec != null) {
         requireSameVm(name, spec, view);

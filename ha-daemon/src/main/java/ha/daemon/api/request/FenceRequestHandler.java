@@ -8,8 +8,8 @@ import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.CallResult.ToCommit;
-import ha.membership.agreement.Build;
 import ha.membership.ledger.Electorate;
+import ha.model.Formats;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
@@ -102,7 +102,7 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
     }
     // Beside a witness, the recorded confirmation makes this server the survivor.
     boolean makesSurvivor =
-        situation.format() >= Build.SINGLE_FAILURES
+        situation.format() >= Formats.SINGLE_FAILURES
             && Electorate.of(definitions).otherBesideWitness(node).isPresent();
     if (left && !makesSurvivor) {
       return accepted(List.of(), node + " is already known to be powered off");

@@ -5,7 +5,7 @@ import ha.api.Order;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.Role;
 import ha.model.definition.AgentRef;
 import ha.model.definition.ResourceDefinition;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 record GuestRequests(ApiView situation, ResourceDefinition resource, String author) {
   OperatorOverride powerOff(Order.TargetRoleOrder order) throws Refusal {
     requireVm(order, Role.STOPPED, "--force");
-    if (situation.format() < Build.TYPED_VMS) {
+    if (situation.format() < Formats.TYPED_VMS) {
       throw new Refusal(
           Kind.REFUSED,
           RequestError.UPGRADE_REQUIRED,

@@ -12,8 +12,8 @@ import ha.daemon.api.view.QuorumProblems;
 import ha.daemon.api.view.TakeoverProblems;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.CallResult;
-import ha.membership.agreement.Build;
 import ha.membership.ledger.Electorate;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.message.Fix;
@@ -190,7 +190,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
   }
 
   private boolean canBecomeSurvivor() {
-    return situation.format() >= Build.SINGLE_FAILURES
+    return situation.format() >= Formats.SINGLE_FAILURES
         && situation
             .definitions()
             .filter(d -> d.cluster().lastMan())

@@ -13,7 +13,7 @@ import ha.daemon.call.CheckedVms;
 import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.plan.PreparedPlan;
 import ha.daemon.controller.state.NodeHistory;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
@@ -56,7 +56,7 @@ public final class PromisedMigrations {
    */
   public static ToCommit addTo(ToCommit request, OrderRequest asked, ApiView view, Decider decider)
       throws Refusal {
-    if (view.format() < Build.TYPED_VMS || !movesResources(request.entries())) {
+    if (view.format() < Formats.TYPED_VMS || !movesResources(request.entries())) {
       return request;
     }
     Plan plan =

@@ -8,8 +8,8 @@ import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.CallResult;
 import ha.daemon.call.CallResult.ToCommit;
-import ha.membership.agreement.Build;
 import ha.model.Durations;
+import ha.model.Formats;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
 record ShutdownHandler(ApiView situation, Order.ShutdownOrder order, String author) {
   ToCommit wholeCluster(Definitions definitions) throws Refusal {
     ShutdownRequest request = request();
-    if (situation.format() < Build.CLUSTER_SHUTDOWN) {
+    if (situation.format() < Formats.CLUSTER_SHUTDOWN) {
       throw new Refusal(
           Kind.REFUSED,
           RequestError.UPGRADE_REQUIRED,

@@ -11,9 +11,9 @@ import ha.daemon.api.view.ApiView;
 import ha.daemon.identity.LevelEvidence;
 import ha.daemon.identity.PowerLevel;
 import ha.daemon.identity.SharedEvidence;
-import ha.membership.agreement.Build;
 import ha.membership.ledger.Electorate;
 import ha.model.DeviceId;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Turns;
 import ha.model.definition.ClusterSettings;
@@ -104,7 +104,7 @@ public record IdentityView(ApiView situation, Definitions definitions) {
 
   /** The entries that remove the faults of the node's devices. */
   public List<LedgerEntry> clear(NodeName node, String author, String reason) throws Refusal {
-    if (situation.format() < Build.DEVICE_IDENTITY) {
+    if (situation.format() < Formats.DEVICE_IDENTITY) {
       throw new Refusal(
           Kind.REFUSED,
           RequestError.UPGRADE_REQUIRED,

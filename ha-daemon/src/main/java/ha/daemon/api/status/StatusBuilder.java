@@ -10,6 +10,7 @@ import ha.api.FailoverReadiness;
 import ha.api.NodeStatus;
 import ha.api.NodeStatus.Pending;
 import ha.api.StatusProblem;
+import ha.backup.BackupAssessment;
 import ha.daemon.api.status.NodeProblems.VersionIncompatible;
 import ha.daemon.api.status.NodeProblems.WaitingForStartup;
 import ha.daemon.api.status.ServiceProblems.ActionDeferred;
@@ -26,7 +27,8 @@ import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.DeferredAction;
 import ha.daemon.controller.state.LeaderView;
-import ha.membership.agreement.Build;
+import ha.jobs.JobWaiting;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.ClusterSettings;
@@ -48,9 +50,9 @@ import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
 import ha.policy.options.QuartzCron;
-import ha.storage.job.BackupAssessment;
-import ha.storage.job.JobProblems;
-import ha.storage.job.SnapshotProblems;
+import ha.storage.job.ManagedVolumeProblems;
+import ha.vm.job.VmNotApplied;
+import ha.vm.snapshot.SnapshotProblems;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -109,7 +111,7 @@ public record StatusBuilder(ApiView situation) {
     ClusterSettings times = ActiveTimeouts.of(definitions, known);
     return new DetectionStatus(
         detection.inForce(),
-        (situation.format() < Build.AUTOMATIC_LEASE ? times.withLeaseOfFormat4() : times).lease(),
+        (situation.format() < Formats.AUTOMATIC_LEASE ? times.withLeaseOfFormat4() : times).lease(),
         definitions.cluster().range().least(),
         definitions.cluster().range().most(),
         detection.reason(),
@@ -250,11 +252,14 @@ public record StatusBuilder(ApiView situation) {
         .ifPresent(d -> all.addAll(new RedundancyWarnings(situation, d).problems()));
     situation
         .leading()
-        .ifPresent(l -> all.addAll(JobProblems.of(situation.record(), l.members().keySet())));
+        .ifPresent(l -> {
+          all.addAll(JobWaiting.find(situation.record(), l.members().keySet()));
+          all.addAll(ManagedVolumeProblems.of(situation.record()));
+        });
     // Another partition may have made newer backups than a node without a leader knows.
     situation.leading().flatMap(_ -> backups()).ifPresent(b -> all.addAll(b.problems()));
     all.addAll(SnapshotProblems.of(situation.record(), situation.at()));
-    situation.definitions().ifPresent(d -> all.addAll(JobProblems.ofVms(situation.record(), d)));
+    situation.definitions().ifPresent(d -> all.addAll(VmNotApplied.find(situation.record(), d)));
     situation
         .definitions()
         .ifPresent(d -> all.addAll(WrongVolumes.problems(d, situation.record())));

@@ -7,7 +7,6 @@ import ha.api.MetricFacts;
 import ha.api.NodeStatus.LinkStatus;
 import ha.api.Refusal;
 import ha.api.RequestError;
-import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.LeaderView;
@@ -183,7 +182,7 @@ public record ApiView(
 
   /** Whether an override or the configuration puts the whole cluster in maintenance mode. */
   public boolean inMaintenance(Definitions defined) {
-    return EffectiveConfig.inMaintenance(defined, record);
+    return record.inMaintenance(defined);
   }
 
   /** Whether the node or the cluster is in maintenance mode, which also prevents fencing. */

@@ -10,8 +10,8 @@ import ha.daemon.controller.state.DeferredAction;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.IncomingMigration;
 import ha.membership.agreement.AgreementEffect;
-import ha.membership.agreement.Build;
 import ha.membership.ledger.Electorate;
+import ha.model.Formats;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -78,8 +78,8 @@ final class Execution {
     this.self = self;
     this.members = members;
     this.term = leading.term();
-    this.withdraws = leading.format() >= Build.WITHDRAWN_ORDERS;
-    this.recordsCauses = leading.format() >= Build.FAILURE_LIMITS;
+    this.withdraws = leading.format() >= Formats.WITHDRAWN_ORDERS;
+    this.recordsCauses = leading.format() >= Formats.FAILURE_LIMITS;
     this.fences = fences;
     this.entries = entries;
   }

@@ -4,7 +4,7 @@ import ha.daemon.controller.event.ControllerMessage.Change.OperationEnded;
 import ha.daemon.controller.event.Step;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.state.FailureRules;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -72,7 +72,7 @@ final class GuestExits {
       PendingEntries entries,
       ServiceTracker services,
       ResultHandler handler) {
-    this.enabled = format >= Build.TYPED_VMS;
+    this.enabled = format >= Formats.TYPED_VMS;
     this.members = members;
     this.entries = entries;
     this.services = services;

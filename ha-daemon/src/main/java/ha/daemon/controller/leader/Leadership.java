@@ -17,7 +17,7 @@ import ha.daemon.controller.state.Now;
 import ha.daemon.controller.state.ResultText;
 import ha.daemon.controller.state.WatchdogReport;
 import ha.membership.agreement.AgreementEffect;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
@@ -84,7 +84,7 @@ public final class Leadership {
     this.pendingPlans = pendingPlans;
     this.hold = hold;
     this.format = leading.format();
-    this.limitsCrashLoops = leading.format() >= Build.FAILURE_LIMITS;
+    this.limitsCrashLoops = leading.format() >= Formats.FAILURE_LIMITS;
 
     leading
         .members()

@@ -3,7 +3,7 @@ package ha.daemon.controller.leader;
 import ha.daemon.controller.event.Step;
 import ha.daemon.controller.plan.PreparedPlan;
 import ha.daemon.controller.state.InFlight;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.history.OperationOutcome;
@@ -40,7 +40,7 @@ final class MigrationTracker {
   MigrationTracker(int format, SortedMap<NodeName, MemberState> members, PendingEntries entries) {
     this.members = members;
     this.entries = entries;
-    this.logged = format >= Build.TYPED_VMS;
+    this.logged = format >= Formats.TYPED_VMS;
   }
 
   /** All operations, including this leader's uncommitted changes. */

@@ -3,15 +3,14 @@ package ha.daemon.controller.leader;
 import ha.api.Replica;
 import ha.daemon.controller.event.PendingPlans;
 import ha.daemon.controller.event.Step;
-import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.daemon.controller.plan.PreparedPlan;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.FenceRequests;
 import ha.daemon.controller.state.Now;
-import ha.membership.agreement.Build;
 import ha.membership.ledger.Electorate;
+import ha.model.Formats;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.NodeDefinition;
@@ -59,7 +58,7 @@ public final class OverrideExpiry {
     }
     if (!entries.isEmpty()) {
       leadership.entries().append(entries, step);
-    } else if (news && !EffectiveConfig.inMaintenance(view.definitions(), view.record())) {
+    } else if (news && !view.record().inMaintenance(view.definitions())) {
       // In maintenance mode everything stays in place, whether or not a move has arrived.
       for (OverrideFact fact : view.record().overrides()) {
         if (fact.override() instanceof OperatorOverride.Move move
@@ -147,7 +146,7 @@ public final class OverrideExpiry {
     return ReplicaEvidence.isConfirmedByOwnNode(mark, record)
         && !record.hasLostWrites(mark.resource())
         && (ReplicaEvidence.isConfirmedByPeer(mark, record)
-            || (format < Build.REPLICA_SAFETY && isPeerInSync(mark, record)));
+            || (format < Formats.REPLICA_SAFETY && isPeerInSync(mark, record)));
   }
 
   /** The agent of an older version does not confirm the epochs of its peers. */
@@ -184,7 +183,7 @@ public final class OverrideExpiry {
    * be stopped would keep the others down.
    */
   private static boolean isStopped(ResourceId resource, PreparedPlan plan, ControllerView view) {
-    if (EffectiveConfig.inMaintenance(view.definitions(), view.record())) {
+    if (view.record().inMaintenance(view.definitions())) {
       return false; // Nothing is stopped, even if the plan lacks a node that runs the resource.
     }
     Set<String> unattended = new HashSet<>();

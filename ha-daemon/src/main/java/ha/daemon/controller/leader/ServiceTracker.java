@@ -6,7 +6,7 @@ import ha.daemon.controller.plan.FrozenServices;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.state.FailureRules;
 import ha.daemon.controller.state.InFlight;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -163,7 +163,7 @@ final class ServiceTracker {
       return;
     }
     attributesCheckedAt = record.position().index();
-    if (format >= Build.SINGLE_FAILURES) {
+    if (format >= Formats.SINGLE_FAILURES) {
       unwritten.addAll(UplinkOutages.changes(record, step.wall()));
     }
     if (FrozenServices.mayExist(format, record, record.attributes())) {
@@ -240,7 +240,7 @@ final class ServiceTracker {
   private boolean survivedDaemonCrash(ResourceId service, NodeName node, ClusterRecord record) {
     Outage open = record.outages().ongoing().get(service);
     MemberState member = members.get(node);
-    return format >= Build.SINGLE_FAILURES
+    return format >= Formats.SINGLE_FAILURES
         && open != null
         && open.isLossOf(node)
         && member != null

@@ -47,12 +47,6 @@ public final class EffectiveConfig {
     constraints = new ArrayList<>(definitions.constraints());
   }
 
-  /** Whether the whole cluster is in maintenance mode, by an override or by the configuration. */
-  public static boolean inMaintenance(Definitions definitions, ClusterRecord record) {
-    return record.override("maintenance").isPresent()
-        || AttributeSet.says(definitions.clusterOptions(), OptionNames.Cluster.MAINTENANCE, "true");
-  }
-
   /** The configuration with all overrides from the cluster state applied. */
   public static Definitions apply(Definitions definitions, ClusterRecord record, Instant at) {
     return apply(definitions, overrides(definitions, record), at);

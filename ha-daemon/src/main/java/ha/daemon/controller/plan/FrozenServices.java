@@ -3,7 +3,7 @@ package ha.daemon.controller.plan;
 import ha.api.Dependencies;
 import ha.daemon.controller.state.DependencyPairs;
 import ha.daemon.controller.state.WriteFreeze;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
@@ -59,7 +59,7 @@ public final class FrozenServices {
   /** A cheap check of whether {@link #changes} can return anything. */
   public static boolean mayExist(
       int format, ClusterRecord record, Map<NodeName, SortedMap<String, String>> attributes) {
-    return format >= Build.REPLICA_SAFETY
+    return format >= Formats.REPLICA_SAFETY
         && (record.outages().ongoing().values().stream().anyMatch(Outage::frozen)
             || attributes.values().stream().anyMatch(values -> !WriteFreeze.in(values).isEmpty()));
   }

@@ -26,7 +26,7 @@ public final class PausedMonitors {
   public boolean include(ResourceId primitive, NodeName node, ClusterRecord record) {
     NodeDefinition configured = definitions.nodes().get(node);
     return resources.contains(primitive)
-        || EffectiveConfig.inMaintenance(definitions, record)
+        || record.inMaintenance(definitions)
         || record.override("maintenance/" + node).isPresent()
         || (configured != null
             && AttributeSet.says(configured.attributes(), "maintenance", "true"));

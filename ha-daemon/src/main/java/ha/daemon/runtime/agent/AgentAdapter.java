@@ -20,6 +20,8 @@ import ha.daemon.controller.state.OrphanedResource;
 import ha.daemon.runtime.loop.Loop;
 import ha.daemon.runtime.loop.WorkThread;
 import ha.fencing.watchdog.RealTimePriority;
+import ha.host.domain.TypedVms;
+import ha.host.domain.VmRenderer;
 import ha.host.schedule.TaskScheduler;
 import ha.host.view.HostView;
 import ha.model.MonoTime;
@@ -34,10 +36,7 @@ import ha.model.snapshot.PromotionScore;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.read.AgentCatalog;
 import ha.policy.whatif.LookAhead;
-import ha.storage.host.ImageFiles;
 import ha.storage.host.LocalStorageHost;
-import ha.vm.TypedVms;
-import ha.vm.VmRenderer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -166,7 +165,7 @@ public final class AgentAdapter implements AutoCloseable {
 
   private VmChecks vmChecks(AgentSettings settings, Loop core) {
     return new VmChecks(
-        new LocalStorageHost(settings.commands(), "", ImageFiles.LOCAL, view),
+        new LocalStorageHost(settings.commands(), "", view),
         settings.runDirectory().resolve("checks"),
         need -> TypedVms.of(core.state()).record(need.parameters()).map(VmRenderer::render),
         loop);

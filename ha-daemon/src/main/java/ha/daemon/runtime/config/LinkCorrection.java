@@ -6,7 +6,7 @@ import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;

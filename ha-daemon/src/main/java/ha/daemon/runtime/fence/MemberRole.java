@@ -1,7 +1,7 @@
 package ha.daemon.runtime.fence;
 
 import ha.daemon.core.NodeCore;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
@@ -35,7 +35,7 @@ public record MemberRole(
         core.controller().definitions(),
         member,
         member && core.controller().isLeading(),
-        core.agreement().format() >= Build.DEVICE_IDENTITY);
+        core.agreement().format() >= Formats.DEVICE_IDENTITY);
   }
 
   /** True if a fence of this node now would be deliberate, and not caused by its loss. */

@@ -3,15 +3,15 @@ package ha.daemon.runtime.hardware;
 import ha.daemon.api.status.HardwareReadings;
 import ha.daemon.controller.state.HostProblem;
 import ha.daemon.runtime.fence.FenceAdapter;
-import ha.daemon.runtime.loop.CoreSnapshot;
-import ha.daemon.runtime.loop.DaemonTasks;
 import ha.daemon.runtime.loop.Loop;
 import ha.fencing.device.BmcDevice;
+import ha.host.schedule.CoreSnapshot;
+import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.PeriodicTask;
 import ha.host.schedule.TaskScheduler.Urgency;
-import ha.membership.agreement.Build;
 import ha.model.DeviceId;
 import ha.model.Durations;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.Definitions;
@@ -102,7 +102,7 @@ public final class HardwareAdapter implements AutoCloseable {
             record.term(),
             state.revision(),
             fences.bmcs(),
-            state.format() >= Build.SINGLE_FAILURES);
+            state.format() >= Formats.SINGLE_FAILURES);
     if (mayAct && !assigned.equals(Optional.of(current))) {
       assigned = Optional.of(current);
       sensors.assign(definitions, record, current.bmcs(), current.withParts(), tasks.now());

@@ -3,16 +3,16 @@ package ha.daemon.runtime.hardware;
 import ha.agents.guest.ConfiguredVm;
 import ha.agents.vm.VmDefinition;
 import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.runtime.loop.CoreSnapshot;
-import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.domain.TypedVms;
+import ha.host.schedule.CoreSnapshot;
+import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.PeriodicTask;
 import ha.host.schedule.TaskScheduler.Urgency;
-import ha.membership.agreement.Build;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.ledger.ClusterUplinks;
 import ha.model.vm.UplinkReport;
-import ha.vm.TypedVms;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -93,7 +93,7 @@ final class UplinkWatch {
 
   void schedule() {
     tasks.onChange((before, after) -> {
-      if (after.format() < Build.SINGLE_FAILURES) {
+      if (after.format() < Formats.SINGLE_FAILURES) {
         return;
       }
       boolean committed = !before.record().position().equals(after.record().position());

@@ -2,9 +2,8 @@ package ha.daemon.runtime.host;
 
 import ha.agents.AgentSettings;
 import ha.api.DoctorFinding;
-import ha.daemon.controller.plan.EffectiveConfig;
-import ha.daemon.runtime.loop.CoreSnapshot;
-import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.CoreSnapshot;
+import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.PeriodicTask;
 import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.NodeName;
@@ -14,7 +13,7 @@ import ha.model.message.Fix;
 import ha.setup.doctor.DoctorCode;
 import ha.setup.preflight.SetupCode;
 import ha.storage.host.LocalStorageHost;
-import ha.storage.host.MigrationKeys;
+import ha.vm.ssh.MigrationKeys;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +57,7 @@ public final class FormerNodeKeys {
     ClusterRecord record = state.record();
     return state.recent()
         && !definitions.nodes().keySet().containsAll(record.nodes().keySet())
-        && !EffectiveConfig.inMaintenance(definitions, record)
+        && !record.inMaintenance(definitions)
         && record.override("maintenance/" + self).isEmpty()
         && !isOnLoopback(definitions);
   }

@@ -3,7 +3,7 @@ package ha.daemon.runtime.host;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.state.HostProblem;
 import ha.daemon.controller.state.HostProblem.Kind;
-import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.MonoTime;
 import java.io.IOException;

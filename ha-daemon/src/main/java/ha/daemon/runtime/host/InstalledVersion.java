@@ -2,7 +2,7 @@ package ha.daemon.runtime.host;
 
 import ha.api.Product;
 import ha.daemon.api.view.ApiView;
-import ha.daemon.runtime.loop.DaemonTasks;
+import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.system.TextFile;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-/** Connects the job runner of {@code ha-storage} to the daemon's threads and to its API. */
+/** Connects the job engine and its features to the daemon's threads and to its API. */
 @NullMarked
 package ha.daemon.runtime.job;
 

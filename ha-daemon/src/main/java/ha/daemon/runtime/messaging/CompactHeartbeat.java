@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A compact binary heartbeat for daemons that support {@link Build#COMPACT_BEATS}. A hub encodes,
+ * A compact binary heartbeat for daemons that support {@link Formats#COMPACT_BEATS}. A hub encodes,
  * encrypts and decodes hundreds of heartbeats per second.
  *
  * <p>The marker byte is followed by the sender's incarnation and the components of {@link

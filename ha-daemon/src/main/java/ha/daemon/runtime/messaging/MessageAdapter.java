@@ -23,6 +23,7 @@ import ha.membership.links.LinksConfig;
 import ha.membership.links.LinksException;
 import ha.membership.links.LinksListener;
 import ha.membership.links.PeerHint;
+import ha.model.Formats;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
@@ -274,7 +275,10 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     try {
       DaemonMessage frame = read(payload);
       if (frame instanceof DaemonMessage.Peer(Incarnation _, PeerMessage.Beat beat)) {
-        note(readingCompact, from, beat.build().map(Build::knows).orElse(0) >= Build.COMPACT_BEATS);
+        note(
+            readingCompact,
+            from,
+            beat.build().map(Build::knows).orElse(0) >= Formats.COMPACT_BEATS);
       }
       if (frame instanceof DaemonMessage.Call call) {
         note(unpacking, from, call.accepts().contains(Gzip.GZIP));

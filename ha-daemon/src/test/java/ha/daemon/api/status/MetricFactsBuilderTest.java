@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import ha.api.Endpoints;
 import ha.api.MetricFacts;
 import ha.api.MetricFacts.NodePreference;
-import ha.daemon.api.ApiHandler;
 import ha.daemon.api.HandlerScene;
+import ha.daemon.api.Routes;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.model.DeviceId;
@@ -76,6 +76,6 @@ final class MetricFactsBuilderTest extends HandlerScene {
   void areNeverAskedOfTheLeader() {
     ApiCall call = new ApiCall("GET", Endpoints.METRIC_FACTS.path(), "", "", "metrics@alice");
 
-    assertThat(ApiHandler.needsLeader(call)).isFalse();
+    assertThat(Routes.needsLeader(call)).isFalse();
   }
 }

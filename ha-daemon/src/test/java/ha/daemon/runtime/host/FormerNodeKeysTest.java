@@ -13,7 +13,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.yaml.YamlReader;
 import ha.storage.host.LocalStorageHost;
-import ha.storage.host.MigrationKeys;
+import ha.vm.ssh.MigrationKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

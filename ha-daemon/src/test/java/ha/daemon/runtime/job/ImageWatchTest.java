@@ -2,9 +2,7 @@ package ha.daemon.runtime.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.api.job.JobMessages;
 import ha.api.job.VolumeRequest;
-import ha.daemon.call.ApiReply;
 import ha.daemon.runtime.loop.VirtualTasks;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -14,7 +12,8 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.vm.LibraryImage;
 import ha.model.yaml.YamlReader;
-import ha.storage.host.ImageFiles;
+import ha.vm.image.ImageFiles;
+import ha.vm.image.ImageWatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,8 +59,8 @@ final class ImageWatchTest {
             BOB,
             files,
             job -> {
-              requests.add(job.request());
-              return ApiReply.ok(new JobMessages.JobAnswer(Optional.empty(), "", List.of()));
+              requests.add(job);
+              return Optional.empty();
             })
         .schedule(daemon.tasks);
   }

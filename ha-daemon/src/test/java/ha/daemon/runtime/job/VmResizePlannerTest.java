@@ -21,6 +21,7 @@ import ha.model.ledger.Revision;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
+import ha.vm.query.VmResizePlanner;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +89,8 @@ final class VmResizePlannerTest {
 
   private final List<VolumeRequest> checks = new ArrayList<>();
   private final VmResizePlanner planner =
-      new VmResizePlanner(call -> CompletableFuture.completedFuture(answer(call)), "root@alice");
+      new VmResizePlanner(
+          new DaemonApi(call -> CompletableFuture.completedFuture(answer(call)), "root@alice"));
 
   private ApiReply answer(ApiCall call) {
     if (call.isTo(Endpoints.CONFIG)) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
+import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.runtime.loop.VirtualTasks;
+import ha.jobs.JobUpdate;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.JobAction;
@@ -18,7 +20,7 @@ import ha.model.volume.VerifyState;
 import ha.model.yaml.YamlReader;
 import ha.storage.host.DrbdConfigFile;
 import ha.storage.host.StorageHost;
-import ha.storage.job.JobUpdate;
+import ha.storage.host.VolumeReconciler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +57,15 @@ final class VolumeReconcilerTest {
   private String file = new DrbdConfigFile(VOLUME, false).withFencing("handler");
 
   VolumeReconcilerTest() {
-    new VolumeReconciler(ALICE, new OneFileHost(), daemon.tasks, _ -> {}).schedule();
+    new VolumeReconciler(
+            ALICE,
+            new OneFileHost(),
+            daemon.tasks,
+            _ -> {},
+            state ->
+                EffectiveConfig.apply(
+                    state.definitions().orElseThrow(), state.record(), Instant.EPOCH))
+        .schedule();
   }
 
   @Test
@@ -110,6 +120,8 @@ final class VolumeReconcilerTest {
             List.of(new JobStep(action, WEB, List.of(ALICE))),
             List.of(),
             0,
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty());

@@ -2,6 +2,7 @@ package ha.daemon.runtime.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;

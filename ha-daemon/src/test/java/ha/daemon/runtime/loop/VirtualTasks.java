@@ -1,5 +1,7 @@
 package ha.daemon.runtime.loop;
 
+import ha.host.schedule.CoreSnapshot;
+import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.TaskScheduler;
 import ha.model.MonoTime;
 import ha.model.definition.Definitions;

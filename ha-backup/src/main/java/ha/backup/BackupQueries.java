@@ -1,0 +1,64 @@
+package ha.backup;
+
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.api.backup.BackupError;
+import ha.api.job.BackupMessages.BackupDescription;
+import ha.api.job.BackupMessages.BackupList;
+import ha.backup.restic.RepositoryContents;
+import ha.backup.restic.Restic;
+import ha.backup.restic.ResticRepositories;
+import ha.jobs.ClusterApi;
+import ha.model.backup.StoredBackup;
+import ha.model.definition.Definitions;
+import ha.model.message.Fix;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** Answers the requests that read the backup repository. Thread-safe and blocking. */
+public record BackupQueries(ResticRepositories repositories, ClusterApi cluster) {
+  /** Two calls of restic must fit into the time for which a caller waits. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(25);
+
+  private static final int MIN_ID_LENGTH = 8;
+
+  public BackupList list() throws Refusal, InterruptedException {
+    Restic restic = repository();
+    try {
+      RepositoryContents contents = restic.contents(TIMEOUT);
+      return new BackupList(restic.address().text(), contents.backups(), !contents.isComplete());
+    } catch (IOException e) {
+      throw RepositoryErrors.refusal(e);
+    }
+  }
+
+  public BackupDescription describe(String id) throws Refusal, InterruptedException {
+    Restic restic = repository();
+    try {
+      RepositoryContents contents = restic.contents(TIMEOUT);
+      List<StoredBackup> found =
+          contents.backups().stream().filter(backup -> backup.id().startsWith(id)).toList();
+      if (found.size() != 1 || id.length() < MIN_ID_LENGTH) {
+        throw new Refusal(
+            Kind.NOT_FOUND,
+            BackupError.NO_SUCH_BACKUP,
+            "'" + id + "' is not the ID of a complete backup in " + restic.address(),
+            Fix.hactl("vm", "backup", "list"));
+      }
+      StoredBackup backup = found.getFirst();
+      return new BackupDescription(backup, restic.manifest(contents, backup.id(), TIMEOUT));
+    } catch (IOException e) {
+      throw RepositoryErrors.refusal(e);
+    }
+  }
+
+  private Restic repository() throws Refusal {
+    return repositories.open(
+        cluster
+            .configuration()
+            .flatMap(Definitions::backup)
+            .orElseThrow(BackupError::notConfigured)
+            .repository());
+  }
+}

@@ -1,0 +1,161 @@
+package ha.backup;
+
+import ha.api.backup.Backup;
+import ha.backup.restic.BackupSource;
+import ha.backup.restic.Restic;
+import ha.jobs.NodeHandlers;
+import ha.jobs.NodeStep;
+import ha.model.NodeName;
+import ha.model.backup.BackupFile;
+import ha.model.backup.BackupManifest;
+import ha.model.backup.StoredBackup;
+import ha.model.job.BackupDetail;
+import ha.model.job.BackupDetail.FileStored;
+import ha.model.job.BackupDetail.ManifestStored;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobResult;
+import ha.model.job.JobStep;
+import ha.model.job.PruneDetail;
+import ha.model.job.PruneDetail.BackupsDeleted;
+import ha.model.job.SnapshotFindings;
+import ha.model.system.PrivateFiles;
+import ha.model.vm.VmDevice;
+import ha.model.volume.SnapshotSpec;
+import ha.model.volume.VolumeSnapshot;
+import ha.model.volume.VolumeSnapshot.SnapshotConsistency;
+import ha.model.volume.VolumeSnapshot.SnapshotDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs the steps of a job with a {@link BackupDetail} or a {@link PruneDetail} on one node. */
+record BackupRunner(BackupHost host, NodeName self, Job job, NodeStep run) {
+  private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration LIST_TIMEOUT = Duration.ofMinutes(20);
+
+  static final NodeHandlers<BackupRunner> HANDLERS =
+      new NodeHandlers<BackupRunner>(
+              run -> new BackupRunner(run.service(BackupHost.class), run.self(), run.job(), run))
+          .on(JobAction.CHECK_REPOSITORY, s -> s.restic().awaitWritable(CHECK_TIMEOUT))
+          .reporting(
+              JobAction.STORE_DISK,
+              s -> JobResult.of(new FileStored(s.storeDisk(s.backup(), s.restic()))))
+          .reporting(
+              JobAction.STORE_MANIFEST,
+              s -> JobResult.of(new ManifestStored(s.restic().commit(s.manifest(s.backup())))))
+          .reporting(
+              JobAction.STORE_CLUSTER_FILES,
+              s -> JobResult.of(new ManifestStored(s.storeArchive(s.backup(), s.restic()))))
+          .reporting(
+              JobAction.DELETE_BACKUPS, s -> s.deleteBackups(s.run.detail(PruneDetail.class)))
+          .on(JobAction.PRUNE_REPOSITORY, s -> s.prune(s.run.detail(PruneDetail.class)));
+
+  private BackupDetail backup() {
+    return run.detail(BackupDetail.class);
+  }
+
+  private Restic restic() {
+    return host.repositories().open(backup().settings().repository());
+  }
+
+  private BackupFile storeDisk(BackupDetail backup, Restic restic)
+      throws IOException, InterruptedException {
+    JobStep step = job.step().orElseThrow();
+    int number = step.disk().orElse(0);
+    VolumeSnapshot snapshot = SnapshotFindings.taken(job);
+    SnapshotDisk disk =
+        snapshot.disks().stream()
+            .filter(one -> one.number() == number)
+            .findFirst()
+            .orElseThrow(() -> new IOException("the snapshot lacks disk " + number));
+    BackupSource source =
+        new BackupSource(
+            fileName(snapshot.spec(), number),
+            Optional.of(number),
+            Path.of(snapshot.device(job.plan().volume(step), disk, self)),
+            disk.bytes());
+
+    return restic.store(
+        backup.subject(),
+        source,
+        backup.settings().bytesPerSecond(),
+        bytes -> run.progress().accept((int) (100 * bytes / disk.bytes())));
+  }
+
+  /** The name of the disk in the configuration, or else that of the volume. */
+  private static String fileName(SnapshotSpec spec, int number) {
+    return spec.vm().stream()
+            .flatMap(vm -> vm.stored().stream())
+            .filter(disk -> disk.volumeNumber().equals(Optional.of(number)))
+            .map(VmDevice::name)
+            .findFirst()
+            .orElse(spec.volume() + (number == 0 ? "" : "-" + number))
+        + ".raw";
+  }
+
+  private BackupManifest manifest(BackupDetail backup) {
+    VolumeSnapshot snapshot = SnapshotFindings.taken(job);
+    return new BackupManifest(
+        BackupManifest.FORMAT,
+        backup.cluster(),
+        backup.subject(),
+        snapshot.created(),
+        self,
+        snapshot.consistency() == SnapshotConsistency.FROZEN,
+        snapshot.spec().vm(),
+        Optional.of(job.plan().volumes().getFirst()),
+        job.result().findings(FileStored.class).stream().map(FileStored::file).toList(),
+        List.of());
+  }
+
+  private StoredBackup storeArchive(BackupDetail backup, Restic restic)
+      throws IOException, InterruptedException {
+    Backup archive = host.ownFiles().collect();
+    Path work = host.repositories().work();
+    Path file = work.resolve("cluster-files.zip");
+    PrivateFiles.makeDirectory(work);
+    Files.deleteIfExists(file);
+    BackupFile stored;
+    try {
+      archive.write(file);
+      BackupSource source =
+          new BackupSource(self + ".zip", Optional.empty(), file, Files.size(file));
+      stored = restic.store(backup.subject(), source, Optional.empty(), _ -> {});
+    } finally {
+      Files.deleteIfExists(file);
+    }
+    StoredBackup complete =
+        restic.commit(
+            new BackupManifest(
+                BackupManifest.FORMAT,
+                backup.cluster(),
+                backup.subject(),
+                archive.about().at(),
+                self,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(stored),
+                List.of()));
+    host.ownFiles().stored(archive);
+    return complete;
+  }
+
+  private JobResult deleteBackups(PruneDetail prune) throws IOException, InterruptedException {
+    Restic restic = host.repositories().open(prune.settings().repository());
+    BackupExpiry expiry = BackupExpiry.of(prune, restic.contents(LIST_TIMEOUT));
+    restic.forget(expiry.snapshots());
+    return JobResult.of(expiry.result());
+  }
+
+  private void prune(PruneDetail prune) throws IOException, InterruptedException {
+    if (!prune.automatic()
+        || job.result().findings(BackupsDeleted.class).stream().anyMatch(d -> d.snapshots() > 0)) {
+      host.repositories().open(prune.settings().repository()).prune();
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package ha.backup;
+
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.api.job.HostInventory;
+import ha.api.job.VolumeError;
+import ha.jobs.JobDraft;
+import ha.model.NodeName;
+import ha.model.Sizes;
+import ha.model.backup.BackupSettings;
+import ha.model.backup.BackupSubject;
+import ha.model.job.JobPlan;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.job.VmTarget;
+import ha.model.message.Fix;
+import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.SnapshotSpec;
+import ha.storage.plan.KnownVolumes;
+import ha.storage.plan.Preflight;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Keeps space for one snapshot free in each volume group. One is enough, because backups run one at
+ * a time.
+ */
+public record SnapshotReserve(Preflight preflight, JobPlan plan) {
+  /** Jobs that restore data or redundancy are more important than the next backup. */
+  private static final Set<JobKind> REFUSABLE =
+      Set.of(JobKind.CREATE, JobKind.GROW, JobKind.CREATE_VM, JobKind.CHANGE_VM);
+
+  /** Applies to the plans of all job types. */
+  public static void protect(JobDraft draft, JobPlan plan) throws Refusal {
+    draft.warnings.addAll(new SnapshotReserve(new Preflight(draft), plan).check());
+  }
+
+  /**
+   * Refuses a job that takes the space which the configured backups need.
+   *
+   * @return a warning for each volume group in which a snapshot would no longer fit
+   */
+  private List<String> check() throws Refusal {
+    List<String> warnings = new ArrayList<>();
+    for (HostInventory host : preflight.submission().hosts()) {
+      for (var taken : bytesTaken(host).entrySet()) {
+        String group = taken.getKey();
+        long free = Math.max(0, freeBytes(host, group) - taken.getValue());
+        String remainder =
+            "volume group '%s' on %s will have %s free"
+                .formatted(group, host.node(), Sizes.rounded(free));
+        long forBackups = reserve(host.node(), group, this::isBackedUp);
+        long forSnapshots = Math.max(forBackups, reserve(host.node(), group, this::belongsToVm));
+        if (free < forBackups && REFUSABLE.contains(plan.kind())) {
+          throw new Refusal(
+              Kind.REFUSED,
+              VolumeError.VOLUME_GROUP_FULL,
+              "the %s, but the backups need %s for their snapshots"
+                  .formatted(remainder, Sizes.rounded(forBackups)),
+              Fix.advice(
+                  "choose a smaller size, or add the largest VM or volume to 'backup.exclude'"),
+              Fix.run("vgextend", group, "/dev/DISK").after("add a disk on " + host.node()));
+        } else if (free < forSnapshots) {
+          warnings.add(
+              "The %s, but snapshots and backups need %s."
+                  .formatted(remainder, Sizes.rounded(forSnapshots)));
+        }
+      }
+    }
+    return warnings;
+  }
+
+  /** By volume group. Omits the groups from which the job takes nothing. */
+  private SortedMap<String, Long> bytesTaken(HostInventory host) {
+    // A new disk is in the plan twice: as a temporary volume, and as part of its VM's volume.
+    Set<String> counted = new HashSet<>();
+    SortedMap<String, Long> taken = new TreeMap<>();
+    for (ManagedVolume disk :
+        plan.volumes().stream().flatMap(all -> all.disks().stream()).toList()) {
+      for (ManagedVolume.Backing place : disk.on(host.node()).stream().toList()) {
+        long existing =
+            host.volumeGroup(place.volumeGroup())
+                .map(group -> group.logicalVolumes().getOrDefault(place.logicalVolume(), 0L))
+                .orElse(0L);
+        if (counted.add(place.path())
+            && disk.backingBytes() > Math.max(existing, recordedBytes(disk, place))) {
+          taken.merge(place.volumeGroup(), disk.backingBytes() - existing, Long::sum);
+        }
+      }
+    }
+    return taken;
+  }
+
+  private long recordedBytes(ManagedVolume planned, ManagedVolume.Backing place) {
+    return preflight.context().record().volumes().stream()
+        .flatMap(volume -> volume.disks().stream())
+        .filter(disk -> disk.name().equals(planned.name()) && disk.on(place.node()).isPresent())
+        .mapToLong(ManagedVolume::backingBytes)
+        .max()
+        .orElse(0);
+  }
+
+  /** The job creates a missing volume group on the inspected disk. */
+  private static long freeBytes(HostInventory host, String group) {
+    return host.volumeGroup(group)
+        .map(HostInventory.VolumeGroup::freeBytes)
+        .or(() -> host.disk().map(HostInventory.InspectedDisk::bytes))
+        .orElse(0L);
+  }
+
+  private long reserve(NodeName node, String group, Predicate<ManagedVolume> selected) {
+    return Stream.concat(plan.volumes().stream(), preflight.context().record().volumes().stream())
+        .filter(selected)
+        .mapToLong(volume ->
+            volume.disks().stream()
+                .filter(disk ->
+                    disk.on(node).filter(own -> own.volumeGroup().equals(group)).isPresent())
+                .mapToLong(disk -> SnapshotSpec.reserveBytes(disk.backingBytes()))
+                .sum())
+        .max()
+        .orElse(0);
+  }
+
+  private boolean belongsToVm(ManagedVolume volume) {
+    return vmOf(volume).isPresent();
+  }
+
+  private boolean isBackedUp(ManagedVolume volume) {
+    Optional<BackupSubject> subject =
+        vmOf(volume)
+            .map(BackupSubject::of)
+            .or(() -> volume.fileSystem().map(_ -> BackupSubject.of(volume)));
+    Optional<BackupSettings> settings = preflight.context().definitions().backup();
+    return subject.isPresent() && settings.isPresent() && settings.get().includes(subject.get());
+  }
+
+  private Optional<VmRecord> vmOf(ManagedVolume volume) {
+    return plan.target()
+        .flatMap(VmTarget::record)
+        .filter(vm -> vm.volumeId().equals(volume.id()))
+        .or(() -> KnownVolumes.vmOn(volume, preflight.context()));
+  }
+}

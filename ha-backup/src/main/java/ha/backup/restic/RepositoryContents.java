@@ -1,0 +1,163 @@
+package ha.backup.restic;
+
+import ha.model.backup.BackupFile;
+import ha.model.backup.BackupManifest;
+import ha.model.backup.BackupSubject;
+import ha.model.backup.StoredBackup;
+import ha.model.json.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The snapshots in a repository. The tags of a manifest's snapshot summarize its backup, so one
+ * call of restic lists all backups. Snapshots without our tags are ignored.
+ */
+public final class RepositoryContents {
+  private static final String DATA = "ha-data";
+  private static final String MANIFEST = "ha-manifest";
+  private static final String FILE = "ha-file";
+
+  /** {@code original} is the first ID of a snapshot that restic has copied or retagged. */
+  private record ResticSnapshot(String id, Optional<String> original, List<String> tags) {
+    List<String> values(String key) {
+      return tags.stream()
+          .filter(tag -> tag.startsWith(key + "="))
+          .map(tag -> tag.substring(key.length() + 1))
+          .toList();
+    }
+
+    public String value(String key) {
+      return values(key).stream().findFirst().orElseThrow(() -> new IllegalArgumentException(key));
+    }
+  }
+
+  private final List<ResticSnapshot> snapshots;
+  private final Map<String, String> currentIds = new HashMap<>();
+  private final boolean complete;
+
+  /** {@code json} is the output of {@code restic snapshots --json}. */
+  public RepositoryContents(String json, boolean complete) throws IOException {
+    try {
+      List<ResticSnapshot> all =
+          Json.readList(json.getBytes(StandardCharsets.UTF_8), ResticSnapshot.class);
+      snapshots = all == null ? List.of() : all;
+    } catch (IllegalArgumentException e) {
+      throw new IOException("restic printed an unexpected list of snapshots: " + e.getMessage(), e);
+    }
+    this.complete = complete;
+    snapshots.forEach(one -> one.original().ifPresent(old -> currentIds.put(old, one.id())));
+    snapshots.forEach(one -> currentIds.put(one.id(), one.id()));
+  }
+
+  static List<String> dataTags(BackupSubject subject) {
+    List<String> tags = subjectTags(subject);
+    tags.add(DATA);
+    return tags;
+  }
+
+  static List<String> manifestTags(BackupManifest manifest) {
+    StoredBackup summary = StoredBackup.of("", manifest);
+    List<String> tags = subjectTags(manifest.subject());
+    tags.add(MANIFEST);
+    tags.add("ha-cluster=" + encoded(manifest.cluster()));
+    tags.add("ha-time=" + manifest.at());
+    tags.add("ha-frozen=" + manifest.frozen());
+    tags.add("ha-bytes=" + summary.bytes());
+    tags.add("ha-added=" + summary.addedBytes());
+    manifest.files().stream().map(BackupFile::snapshot).forEach(id -> tags.add(FILE + "=" + id));
+    return tags;
+  }
+
+  private static List<String> subjectTags(BackupSubject subject) {
+    return new ArrayList<>(
+        List.of(
+            "ha-kind=" + subject.kind().name().toLowerCase(Locale.ROOT),
+            "ha-name=" + encoded(subject.name()),
+            "ha-source=" + encoded(subject.source())));
+  }
+
+  /** restic splits a tag at each comma. */
+  private static String encoded(String text) {
+    return text.replace("%", "%25").replace(",", "%2C");
+  }
+
+  private static String decoded(String text) {
+    return text.replace("%2C", ",").replace("%25", "%");
+  }
+
+  /** False if restic could not read some snapshots. Nothing may be deleted then. */
+  public boolean isComplete() {
+    return complete;
+  }
+
+  /** The complete backups of all clusters, oldest first. */
+  public List<StoredBackup> backups() {
+    return snapshots.stream()
+        .filter(snapshot -> snapshot.tags().contains(MANIFEST))
+        .flatMap(snapshot -> backup(snapshot).stream())
+        .sorted(Comparator.comparing(StoredBackup::at).thenComparing(StoredBackup::id))
+        .toList();
+  }
+
+  private Optional<StoredBackup> backup(ResticSnapshot manifest) {
+    List<String> files = manifest.values(FILE);
+    if (files.isEmpty() || !currentIds.keySet().containsAll(files)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          new StoredBackup(
+              manifest.id(),
+              decoded(manifest.value("ha-cluster")),
+              subject(manifest),
+              Instant.parse(manifest.value("ha-time")),
+              Boolean.parseBoolean(manifest.value("ha-frozen")),
+              Long.parseLong(manifest.value("ha-bytes")),
+              Long.parseLong(manifest.value("ha-added")),
+              files.stream().map(this::currentId).toList()));
+    } catch (IllegalArgumentException | DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static BackupSubject subject(ResticSnapshot snapshot) {
+    return new BackupSubject(
+        BackupSubject.SubjectKind.valueOf(snapshot.value("ha-kind").toUpperCase(Locale.ROOT)),
+        decoded(snapshot.value("ha-name")),
+        decoded(snapshot.value("ha-source")));
+  }
+
+  /** The ID that a snapshot has now. It differs after {@code restic copy} or {@code restic tag}. */
+  public String currentId(String id) {
+    return currentIds.getOrDefault(id, id);
+  }
+
+  /** The subject's data snapshots that no manifest lists. Interrupted backups leave them. */
+  public List<String> leftovers(BackupSubject subject) {
+    Set<String> listed = new HashSet<>();
+    snapshots.forEach(one -> one.values(FILE).forEach(id -> listed.add(currentId(id))));
+    List<String> tags = dataTags(subject);
+    return snapshots.stream()
+        .filter(one -> one.tags().containsAll(tags) && !listed.contains(one.id()))
+        .map(ResticSnapshot::id)
+        .toList();
+  }
+
+  /** The full ID for the short one that version 0.14 reports after a backup. */
+  Optional<String> fullId(String prefix) {
+    List<String> found =
+        snapshots.stream().map(ResticSnapshot::id).filter(id -> id.startsWith(prefix)).toList();
+    return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+  }
+}

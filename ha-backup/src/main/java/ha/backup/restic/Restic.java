@@ -1,0 +1,441 @@
+package ha.backup.restic;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import ha.agents.command.Command;
+import ha.agents.command.Commands;
+import ha.agents.command.MonoClock;
+import ha.backup.restic.ResticException.ResticFailure;
+import ha.model.MonoTime;
+import ha.model.backup.BackupFile;
+import ha.model.backup.BackupManifest;
+import ha.model.backup.BackupSubject;
+import ha.model.backup.RepositoryAddress;
+import ha.model.backup.StoredBackup;
+import ha.model.json.Json;
+import ha.model.system.PrivateFiles;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * One restic repository. Errors of the repository are {@link ResticException}s. An operation that
+ * needs a lock waits while another process, such as a prune, has a conflicting one.
+ */
+public final class Restic {
+  /** Longer than the 15 minutes for which version 0.18 retries a request. */
+  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(20);
+
+  /** Longer than the 30 minutes after which restic regards the lock of a lost node as stale. */
+  private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(35);
+
+  private static final Duration LOCK_RETRY = Duration.ofSeconds(10);
+  private static final Duration CHECK_TIMEOUT = Duration.ofHours(2);
+  private static final Duration PRUNE_TIMEOUT = Duration.ofHours(20);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Path ROOT = Path.of("/");
+  private static final Predicate<String> HARMLESS =
+      Pattern.compile("^\\s*$|^subprocess ssh: |returned error, retrying|successful after")
+          .asPredicate();
+
+  /** Receives the content of a file. */
+  @FunctionalInterface
+  public interface ContentReader {
+    public void read(InputStream content) throws IOException, InterruptedException;
+  }
+
+  @FunctionalInterface
+  private interface ResticCall<T> {
+    public T run() throws IOException, InterruptedException;
+  }
+
+  private record ResticSummary(
+      @JsonProperty("snapshot_id") String snapshot,
+      @JsonProperty("total_bytes_processed") long bytes,
+      @JsonProperty("data_added") long added) {}
+
+  private record ResticConfig(String id) {}
+
+  private final Commands commands;
+  private final ResticCommands lines;
+
+  public Restic(Commands commands, ResticCommands lines) {
+    this.commands = commands;
+    this.lines = lines;
+  }
+
+  public RepositoryAddress address() {
+    return lines.address();
+  }
+
+  /** The command line for an operation that this class lacks, such as {@code mount}. */
+  public Command command(String... arguments) throws IOException {
+    return lines.command(List.of(arguments), ROOT);
+  }
+
+  /** Creates the repository. restic refuses to overwrite an existing one. */
+  public void init(Duration timeout) throws IOException, InterruptedException {
+    var _ = run(timeout, ROOT, List.of("init"));
+  }
+
+  /** Checks the password without writing, and returns the repository's unique ID. */
+  public String id(Duration timeout) throws IOException, InterruptedException {
+    return json(run(timeout, ROOT, List.of("--no-lock", "cat", "config")), ResticConfig.class).id();
+  }
+
+  /** Checks that a backup could start now. */
+  public void awaitWritable(Duration timeout) throws IOException, InterruptedException {
+    var _ = withLock(() -> run(timeout, ROOT, List.of("cat", "config")));
+  }
+
+  /** Needs no write access and no lock. */
+  public RepositoryContents contents(Duration timeout) throws IOException, InterruptedException {
+    try (ResticProcess process = start(ROOT, ResticCommands.LIST_SNAPSHOTS)) {
+      String json = finish(process, timeout);
+      // restic skips an unreadable snapshot and exits with 0. Its warning differs between versions.
+      return new RepositoryContents(json, process.errors().lines().allMatch(HARMLESS));
+    }
+  }
+
+  /** Reads the manifest of one of the {@link RepositoryContents#backups}. */
+  public BackupManifest manifest(RepositoryContents contents, String id, Duration timeout)
+      throws IOException, InterruptedException {
+    String text = run(timeout, ROOT, List.of("--no-lock", "dump", id, "/" + BackupManifest.FILE));
+    // The other fields of a newer manifest may have other types.
+    record ManifestFormat(int format) {}
+    if (json(text, ManifestFormat.class).format() > BackupManifest.FORMAT) {
+      throw new IOException(
+          "the backup " + StoredBackup.shorten(id) + " needs a newer version of this software");
+    }
+    BackupManifest manifest = json(text, BackupManifest.class);
+    return manifest.withFiles(
+        manifest.files().stream()
+            .map(file -> file.inSnapshot(contents.currentId(file.snapshot())))
+            .toList());
+  }
+
+  /**
+   * Streams a device or file into a new snapshot. restic stores no data if it is given the path of
+   * a device, and reports success if its input ends early. So the bytes are counted here.
+   *
+   * @param bytesPerSecond the maximum read rate
+   * @param progress gets the number of bytes read so far
+   */
+  public BackupFile store(
+      BackupSubject subject,
+      BackupSource source,
+      Optional<Long> bytesPerSecond,
+      LongConsumer progress)
+      throws IOException, InterruptedException {
+    List<String> arguments = backupArguments(RepositoryContents.dataTags(subject));
+    arguments.addAll(List.of("--stdin", "--stdin-filename=" + source.name()));
+    return withLock(() -> {
+      try (FileChannel channel = source.open();
+          HashedStream data = new HashedStream(channel, source.bytes(), STALL_TIMEOUT);
+          ResticProcess process = start(ROOT, arguments)) {
+        Future<String> output = process.output();
+        Future<Boolean> sent =
+            ResticProcess.inBackground(
+                () -> send(source, data, process.program().input(), bytesPerSecond, progress));
+        if (!process.await(sent, STALL_TIMEOUT, data::position)) {
+          process.requireSuccess(EXIT_TIMEOUT);
+          throw new IOException("restic stopped reading " + source.name());
+        }
+        process.requireSuccess(STALL_TIMEOUT);
+        ResticSummary summary =
+            summary(process.await(output, EXIT_TIMEOUT, () -> 0), source.name(), source.bytes());
+        return new BackupFile(
+            source.name(),
+            source.disk(),
+            summary.snapshot(),
+            source.bytes(),
+            data.sha256(),
+            summary.added());
+      }
+    });
+  }
+
+  /** False if restic has closed its input. The pipe stays open after a read error. */
+  private static boolean send(
+      BackupSource source,
+      HashedStream data,
+      OutputStream input,
+      Optional<Long> bytesPerSecond,
+      LongConsumer progress)
+      throws IOException, InterruptedException {
+    // Channels.newChannel would make one system call for every 8 KiB.
+    byte[] buffer = new byte[HashedStream.CHUNK_BYTES];
+    ReadRateLimit limit = new ReadRateLimit(bytesPerSecond, MonoClock.SYSTEM.now());
+    for (ByteBuffer chunk = next(source, data); chunk.hasRemaining(); chunk = next(source, data)) {
+      Thread.sleep(limit.delay(chunk.remaining(), MonoClock.SYSTEM.now()));
+      int length = chunk.remaining();
+      chunk.get(buffer, 0, length);
+      try {
+        input.write(buffer, 0, length);
+        input.flush();
+      } catch (IOException e) {
+        return false;
+      }
+      progress.accept(data.position());
+    }
+    if (data.position() != source.bytes()) {
+      throw new IOException(
+          "%s ended after %d of %d bytes"
+              .formatted(source.path(), data.position(), source.bytes()));
+    }
+    source.requireReadable();
+    input.close();
+    return true;
+  }
+
+  private static ByteBuffer next(BackupSource source, HashedStream data) throws IOException {
+    try {
+      return data.next();
+    } catch (IOException e) {
+      throw source.unreadable(data.position(), e);
+    }
+  }
+
+  /**
+   * Stores the manifest, which makes the backup count. It is passed as a file, because a crash
+   * would truncate a pipe without an error.
+   */
+  public StoredBackup commit(BackupManifest draft) throws IOException, InterruptedException {
+    RepositoryContents before = contents(STALL_TIMEOUT);
+    List<BackupFile> files = new ArrayList<>();
+    for (BackupFile file : draft.files()) {
+      files.add(file.inSnapshot(fullId(before, file.snapshot())));
+    }
+    BackupManifest manifest = draft.withFiles(files);
+    List<String> snapshots = StoredBackup.of("", manifest).snapshots();
+    for (StoredBackup earlier : before.backups()) {
+      if (earlier.snapshots().equals(snapshots)) {
+        return earlier; // The step is repeated after a crash.
+      }
+    }
+    // restic reuses all data in its index, even if the file with that data is lost. The check
+    // reads no disk data. Its lock would be exclusive, and would block other backups.
+    var _ = run(CHECK_TIMEOUT, ROOT, List.of("--no-lock", "check", "--quiet"));
+    PrivateFiles.makeDirectory(lines.work());
+    Path directory = Files.createTempDirectory(lines.work(), "manifest");
+    Path file = directory.resolve(BackupManifest.FILE);
+    try {
+      PrivateFiles.replace(file, Json.pretty(manifest) + "\n");
+      List<String> arguments = backupArguments(RepositoryContents.manifestTags(manifest));
+      arguments.add(BackupManifest.FILE);
+      String output = withLock(() -> run(STALL_TIMEOUT, directory, arguments));
+      String id = summary(output, BackupManifest.FILE, Files.size(file)).snapshot();
+      return StoredBackup.of(
+          id.length() == 64 ? id : fullId(contents(STALL_TIMEOUT), id), manifest);
+    } finally {
+      Files.deleteIfExists(file);
+      Files.deleteIfExists(directory);
+    }
+  }
+
+  private static String fullId(RepositoryContents contents, String id) throws ResticException {
+    return contents
+        .fullId(id)
+        .orElseThrow(() ->
+            new ResticException(
+                ResticFailure.DAMAGED, "the repository no longer has the new snapshot " + id));
+  }
+
+  private static List<String> backupArguments(List<String> tags) {
+    List<String> arguments = new ArrayList<>(List.of("backup", "--json", "--quiet", "--force"));
+    tags.forEach(tag -> arguments.add("--tag=" + tag));
+    return arguments;
+  }
+
+  private static ResticSummary summary(String output, String name, long bytes) throws IOException {
+    ResticSummary summary =
+        json(
+            output.lines().filter(line -> line.contains("\"snapshot_id\"")).findFirst().orElse(""),
+            ResticSummary.class);
+    if (summary.bytes() != bytes) {
+      throw new ResticException(
+          ResticFailure.DAMAGED,
+          "restic stored %d instead of %d bytes of %s".formatted(summary.bytes(), bytes, name));
+    }
+    return summary;
+  }
+
+  /**
+   * Streams a file to {@code reader}, and then verifies its size and SHA-256. The data is valid
+   * only if this method returns normally. The reader may get a truncated stream, and need not read
+   * all of it. This also works if the repository is full or read-only.
+   */
+  public void read(BackupFile file, ContentReader reader) throws IOException, InterruptedException {
+    List<String> dump = List.of("dump", file.snapshot(), "/" + file.name());
+    try {
+      var _ = withLock(() -> read(file, dump, reader));
+    } catch (ResticException e) {
+      if (!e.whileLocking() || e.failure() == ResticFailure.LOCKED) {
+        throw e;
+      }
+      var _ = read(file, Stream.concat(Stream.of("--no-lock"), dump.stream()).toList(), reader);
+    }
+  }
+
+  private BackupFile read(BackupFile file, List<String> arguments, ContentReader reader)
+      throws IOException, InterruptedException {
+    try (ResticProcess process = start(ROOT, arguments);
+        HashedStream data =
+            new HashedStream(
+                new PipeChannel(process.program().output()), file.bytes() + 1, STALL_TIMEOUT)) {
+      try {
+        // The reader is called only once, also if restic first fails to get its lock.
+        if (data.next().hasRemaining()) {
+          reader.read(new UnclosableStream(data));
+        }
+        while (data.next().hasRemaining()) {
+          data.next().position(data.next().limit());
+        }
+      } catch (IOException e) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+        // If restic has failed, its error is the cause of the reader's.
+        var _ = process.hasSucceeded(data.hasEnded() ? EXIT_TIMEOUT : Duration.ZERO);
+        throw e;
+      }
+      if (data.position() <= file.bytes()) {
+        process.requireSuccess(STALL_TIMEOUT);
+      }
+      if (data.position() != file.bytes() || !data.sha256().equals(file.sha256())) {
+        throw new ResticException(
+            ResticFailure.DAMAGED,
+            "%s in the snapshot %s does not have the size and checksum in its manifest; use another backup"
+                .formatted(file.name(), StoredBackup.shorten(file.snapshot())));
+      }
+      return file;
+    }
+  }
+
+  /** Deletes snapshots by their IDs. restic's own policies would count truncated snapshots. */
+  public void forget(List<String> ids) throws IOException, InterruptedException {
+    if (!ids.isEmpty()) {
+      List<String> arguments = Stream.concat(Stream.of("forget", "--quiet"), ids.stream()).toList();
+      var _ = withLock(() -> run(STALL_TIMEOUT, ROOT, arguments));
+    }
+  }
+
+  /** Frees the space of deleted snapshots and interrupted backups. */
+  public void prune() throws IOException, InterruptedException {
+    try {
+      var _ = withLock(() -> run(PRUNE_TIMEOUT, ROOT, List.of("prune", "--quiet")));
+    } catch (ResticException e) {
+      if (e.failure() != ResticFailure.FULL || e.whileLocking()) {
+        throw e;
+      }
+      // Deleting only the files that are completely unused needs almost no space.
+      var _ = run(PRUNE_TIMEOUT, ROOT, List.of("prune", "--quiet", "--max-repack-size=0"));
+    }
+  }
+
+  private <T> T withLock(ResticCall<T> call) throws IOException, InterruptedException {
+    MonoTime end = MonoClock.SYSTEM.now().plus(LOCK_TIMEOUT);
+    for (Duration delay = Duration.ZERO; ; delay = LOCK_RETRY) {
+      try {
+        return call.run();
+      } catch (ResticException e) {
+        if (e.failure() != ResticFailure.LOCKED || end.before(MonoClock.SYSTEM.now())) {
+          throw e;
+        }
+      }
+      Thread.sleep(delay);
+      var _ = run(STALL_TIMEOUT, ROOT, List.of("unlock")); // This removes only stale locks.
+    }
+  }
+
+  private String run(Duration timeout, Path directory, List<String> arguments)
+      throws IOException, InterruptedException {
+    try (ResticProcess process = start(directory, arguments)) {
+      return finish(process, timeout);
+    }
+  }
+
+  private String finish(ResticProcess process, Duration timeout)
+      throws IOException, InterruptedException {
+    process.program().input().close();
+    String output = process.await(process.output(), timeout, () -> 0);
+    try {
+      process.requireSuccess(timeout);
+    } catch (ResticException e) {
+      throw withSshError(e, process.errors());
+    }
+    return output;
+  }
+
+  /** restic sometimes exits before it has passed on the whole error message of ssh. */
+  private ResticException withSshError(ResticException failure, String errors)
+      throws InterruptedException {
+    Optional<Command> test = lines.sshTest();
+    if (test.isEmpty() || !errors.contains("sftp session")) {
+      return failure;
+    }
+    String ssh = commands.run(test.get(), MonoClock.SYSTEM.now().plus(EXIT_TIMEOUT)).output();
+    return ResticException.of(address(), ssh + "\n" + errors, ResticFailure.UNREACHABLE, "ssh");
+  }
+
+  private ResticProcess start(Path directory, List<String> arguments) throws IOException {
+    return new ResticProcess(address(), commands.open(lines.command(arguments, directory)));
+  }
+
+  private static <T> T json(String text, Class<T> type) throws IOException {
+    try {
+      return Json.read(text.substring(Math.max(0, text.indexOf('{'))), type);
+    } catch (IllegalArgumentException e) {
+      throw new IOException("restic printed unexpected output: " + e.getMessage(), e);
+    }
+  }
+
+  /** A reader may close its stream before the rest has been hashed. */
+  private static final class UnclosableStream extends FilterInputStream {
+    UnclosableStream(InputStream in) {
+      super(in);
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  /** Reads a whole pipe buffer per call, unlike {@code Channels.newChannel}. */
+  private static final class PipeChannel implements ReadableByteChannel {
+    private final InputStream in;
+    private final byte[] buffer = new byte[65_536];
+
+    PipeChannel(InputStream in) {
+      this.in = in;
+    }
+
+    @Override
+    public int read(ByteBuffer target) throws IOException {
+      int count = in.read(buffer, 0, Math.min(buffer.length, target.remaining()));
+      target.put(buffer, 0, Math.max(0, count));
+      return count;
+    }
+
+    @Override
+    public boolean isOpen() {
+      return true;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,159 @@
+package ha.backup.restic;
+
+import ha.agents.command.MonoClock;
+import ha.agents.command.PipedProgram;
+import ha.backup.restic.ResticException.ResticFailure;
+import ha.model.Durations;
+import ha.model.MonoTime;
+import ha.model.backup.RepositoryAddress;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** One run of restic. Other threads use its pipes, so that the caller can be interrupted. */
+final class ResticProcess implements AutoCloseable {
+  private static final int MAX_ERROR_CHARACTERS = 16_384;
+  private static final int MAX_OUTPUT_BYTES = 32 << 20;
+  private static final int SIGNAL_EXIT_BASE = 128;
+  private static final Duration POLL = Duration.ofMillis(200);
+  private static final Duration DRAIN = Duration.ofSeconds(2);
+
+  private final RepositoryAddress repository;
+  private final PipedProgram program;
+  private final StringBuilder errors = new StringBuilder();
+  private final Thread errorReader;
+  private volatile boolean unwritable;
+
+  ResticProcess(RepositoryAddress repository, PipedProgram program) {
+    this.repository = repository;
+    this.program = program;
+    errorReader = Thread.ofPlatform().daemon().name("restic-errors").start(this::readErrors);
+  }
+
+  PipedProgram program() {
+    return program;
+  }
+
+  static <T> Future<T> inBackground(Callable<T> task) {
+    FutureTask<T> future = new FutureTask<>(task);
+    Thread.ofPlatform().daemon().name("restic-pipe").start(future);
+    return future;
+  }
+
+  /** Starts to collect the standard output. */
+  Future<String> output() {
+    return inBackground(() -> {
+      try (InputStream in = program.output()) {
+        byte[] bytes = in.readNBytes(MAX_OUTPUT_BYTES);
+        if (bytes.length == MAX_OUTPUT_BYTES) {
+          throw new IOException("restic printed more than 32 MiB");
+        }
+        return new String(bytes, StandardCharsets.UTF_8);
+      }
+    });
+  }
+
+  /** Waits for a task, as long as {@code position} changes within each {@code timeout}. */
+  <T> T await(Future<T> task, Duration timeout, LongSupplier position)
+      throws IOException, InterruptedException {
+    long last = position.getAsLong();
+    MonoTime changed = MonoClock.SYSTEM.now();
+    while (true) {
+      try {
+        return task.get(POLL.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (ExecutionException e) {
+        throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+      } catch (TimeoutException e) {
+        long now = position.getAsLong();
+        if (now != last) {
+          last = now;
+          changed = MonoClock.SYSTEM.now();
+        } else if (changed.plus(timeout).before(MonoClock.SYSTEM.now())) {
+          throw timedOut(timeout);
+        }
+      }
+    }
+  }
+
+  void requireSuccess(Duration timeout) throws IOException, InterruptedException {
+    if (!hasSucceeded(timeout)) {
+      throw timedOut(timeout);
+    }
+  }
+
+  /**
+   * False if restic is still running after the timeout.
+   *
+   * @throws ResticException if it has failed
+   */
+  boolean hasSucceeded(Duration timeout) throws ResticException, InterruptedException {
+    OptionalInt code = program.await(timeout);
+    if (code.isPresent()) {
+      errorReader.join(DRAIN);
+      if (code.getAsInt() > SIGNAL_EXIT_BASE && !unwritable) {
+        throw ResticException.killed(repository, code.getAsInt());
+      }
+      if (code.getAsInt() != 0 || unwritable) {
+        throw ResticException.of(
+            repository, errors(), ResticFailure.OTHER, "exit code " + code.getAsInt());
+      }
+    }
+    return code.isPresent();
+  }
+
+  ResticException timedOut(Duration timeout) {
+    return ResticException.of(
+        repository,
+        errors(),
+        ResticFailure.UNREACHABLE,
+        "no progress for " + Durations.text(timeout));
+  }
+
+  /** The end of the error output. */
+  String errors() {
+    synchronized (errors) {
+      return errors.toString();
+    }
+  }
+
+  private boolean hasWriteFailedPermanently() {
+    List<String> writes = errors().lines().filter(line -> line.contains("Save(<")).toList();
+    return Stream.of(ResticFailure.FULL, ResticFailure.ACCESS_DENIED)
+        .anyMatch(failure -> failure.matching(writes).findAny().isPresent());
+  }
+
+  private void readErrors() {
+    byte[] buffer = new byte[4096];
+    try (InputStream in = program.errors()) {
+      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+        synchronized (errors) {
+          errors.append(new String(buffer, 0, count, StandardCharsets.UTF_8));
+          errors.delete(0, Math.max(0, errors.length() - MAX_ERROR_CHARACTERS));
+        }
+        // restic would retry each write for up to 15 minutes.
+        if (!unwritable && hasWriteFailedPermanently()) {
+          unwritable = true;
+          program.interrupt();
+        }
+      }
+    } catch (IOException e) {
+      return; // The pipe was closed, because the run is over.
+    }
+  }
+
+  @Override
+  public void close() {
+    program.close();
+  }
+}

@@ -1,0 +1,59 @@
+package ha.backup.restore;
+
+import ha.backup.restic.Restic;
+import ha.model.backup.BackupFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
+
+/** Reads the files of a backup, verifies their checksums, and reports one percentage for all. */
+final class FileReading {
+  /** Uses a file. {@code progress} takes the number of bytes that were read from it. */
+  @FunctionalInterface
+  interface FileUser {
+    void use(BackupFile file, InputStream content, LongConsumer progress)
+        throws IOException, InterruptedException;
+  }
+
+  private final Restic restic;
+  private final List<BackupFile> files;
+  private final IntConsumer listener;
+  private final long totalBytes;
+  private long finishedBytes;
+  private int percent = -1;
+
+  FileReading(Restic restic, List<BackupFile> files, IntConsumer listener) {
+    this.restic = restic;
+    this.files = files;
+    this.listener = listener;
+    totalBytes = Math.max(1, files.stream().mapToLong(BackupFile::bytes).sum());
+  }
+
+  void each(FileUser user) throws IOException, InterruptedException {
+    for (BackupFile file : files) {
+      restic.read(file, content -> user.use(file, content, this::progress));
+      finishedBytes += file.bytes();
+    }
+  }
+
+  void verify() throws IOException, InterruptedException {
+    byte[] buffer = new byte[1 << 20];
+    each((_, content, progress) -> {
+      long read = 0;
+      for (int count = content.read(buffer); count >= 0; count = content.read(buffer)) {
+        read += count;
+        progress.accept(read);
+      }
+    });
+  }
+
+  private void progress(long bytes) {
+    int now = (int) (100 * (finishedBytes + bytes) / totalBytes);
+    if (now != percent) {
+      percent = now;
+      listener.accept(now);
+    }
+  }
+}

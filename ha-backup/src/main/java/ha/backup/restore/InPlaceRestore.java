@@ -1,0 +1,110 @@
+package ha.backup.restore;
+
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.api.VmErrors;
+import ha.api.job.VolumeRequest.RestoreInPlace;
+import ha.jobs.JobContext;
+import ha.jobs.JobDraft;
+import ha.model.ResourceId;
+import ha.model.backup.BackupFile;
+import ha.model.backup.BackupManifest;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.message.Fix;
+import ha.model.vm.VmDevice;
+import ha.model.vm.VmRecord;
+import ha.model.vm.VmSpec;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFileSystem;
+import ha.storage.job.VolumeResources;
+import ha.storage.plan.KnownVolumes;
+import ha.storage.plan.Preflight;
+import ha.vm.job.VmJobs;
+import ha.vm.snapshot.OverwriteSteps;
+import java.util.List;
+import java.util.Optional;
+
+/** Plans the job that overwrites an existing VM or volume with a backup (safety rule S14). */
+record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace request) {
+  private static final Fix AS_NEW = Fix.advice("restore the backup under a new name (--as)");
+
+  JobPlan plan() throws Refusal {
+    return request.manifest().vm().isPresent() ? vm(request.manifest().vm().get()) : fileSystem();
+  }
+
+  private JobPlan vm(VmRecord saved) throws Refusal {
+    JobContext context = preflight.context();
+    ResourceId name = request.name();
+    VmRecord current =
+        context
+            .record()
+            .vm(name)
+            .filter(_ -> context.definitions().vms().containsKey(name))
+            .orElseThrow(() -> new Refusal(VmErrors.notFound(name)));
+    context.locks().requireFree(VmJobs.LOCK, name);
+    ManagedVolume volume = confirmed(current.volume());
+    new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));
+    for (VmDevice disk : saved.stored()) {
+      if (disk.volumeNumber().flatMap(request.manifest()::disk).isPresent()
+          && !current
+              .stored(disk.name())
+              .flatMap(VmDevice::volumeNumber)
+              .equals(disk.volumeNumber())) {
+        throw RestoreRequests.mismatch(
+            name + " no longer has the disk '" + disk.name() + "' of the backup", AS_NEW);
+      }
+    }
+    Optional<VmSpec> settings = Optional.of(saved.spec()).filter(_ -> !request.keepSettings());
+    return overwrite(volume)
+        .ofVm(draft, current, settings, JobAction.CHECK_BACKUP, JobAction.WRITE_BACKUP)
+        .plan(JobKind.RESTORE, List.of(volume));
+  }
+
+  private JobPlan fileSystem() throws Refusal {
+    ManagedVolume volume = confirmed(request.name());
+    Optional<VolumeFileSystem.Type> saved =
+        request.manifest().volume().flatMap(ManagedVolume::fileSystem).map(VolumeFileSystem::type);
+    if (!volume.fileSystem().map(VolumeFileSystem::type).equals(saved)) {
+      throw RestoreRequests.mismatch(
+          "the backup contains %s, but the volume '%s' does not"
+              .formatted(saved.orElseThrow().text(), volume.name()),
+          AS_NEW);
+    }
+    return overwrite(volume)
+        .ofFileSystem(preflight.context(), JobAction.CHECK_BACKUP, JobAction.WRITE_BACKUP)
+        .plan(JobKind.RESTORE, List.of(volume));
+  }
+
+  private ManagedVolume confirmed(ResourceId name) throws Refusal {
+    ManagedVolume volume = new KnownVolumes(preflight).idle(name);
+    if (!volume.id().equals(request.volumeId())) {
+      throw new Refusal(
+          Kind.CONFLICT,
+          RequestError.WRONG_VOLUME,
+          "the volume '" + name + "' was replaced after the confirmation",
+          Fix.advice("repeat the command"));
+    }
+    return volume;
+  }
+
+  private OverwriteSteps overwrite(ManagedVolume volume) throws Refusal {
+    BackupManifest manifest = request.manifest();
+    for (BackupFile file : manifest.files()) {
+      int number = file.disk().orElseThrow();
+      if (!volume.numbers().contains(number)
+          || RestoreRequests.deviceBytes(volume.disk(number).backingBytes()) < file.bytes()) {
+        throw RestoreRequests.mismatch(
+            "%s of the backup is larger than its disk in '%s'"
+                .formatted(file.name(), volume.name()),
+            AS_NEW);
+      }
+    }
+    if (!volume.snapshots().isEmpty()) {
+      draft.warnings.add("The restore can fill the VM's snapshots, which makes them invalid.");
+    }
+    return OverwriteSteps.of(preflight, volume, volume.nodes());
+  }
+}

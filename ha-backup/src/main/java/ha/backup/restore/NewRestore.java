@@ -1,0 +1,264 @@
+package ha.backup.restore;
+
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.api.VmErrors;
+import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest.ChangeVm;
+import ha.api.job.VolumeRequest.RestoreAsNew;
+import ha.host.domain.VmRenderer;
+import ha.jobs.JobContext;
+import ha.jobs.JobDraft;
+import ha.jobs.PlanBuilder;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.backup.BackupFile;
+import ha.model.backup.BackupManifest;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.job.JobStep;
+import ha.model.job.VmTarget;
+import ha.model.message.Fix;
+import ha.model.vm.HypervisorType;
+import ha.model.vm.PlannedVm;
+import ha.model.vm.VmPlatform;
+import ha.model.vm.VmRecord;
+import ha.model.vm.VmSpec;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFileSystem;
+import ha.storage.job.VolumeResources;
+import ha.storage.plan.DiskChanges;
+import ha.storage.plan.NewVolumes;
+import ha.storage.plan.Preflight;
+import ha.storage.plan.VolumePlans;
+import ha.storage.plan.VolumeRequests;
+import ha.vm.InvalidVmException;
+import ha.vm.RestoredVm;
+import ha.vm.job.VmEntry;
+import ha.vm.job.VmJobs;
+import ha.vm.plan.RequestedSpecs;
+import ha.vm.plan.VmHosts;
+import ha.vm.plan.VmOptions;
+import ha.vm.ssh.SshSteps;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Plans the job that creates a VM or a volume from a backup. It changes nothing that exists. */
+final class NewRestore {
+  private static final long MIB = 1 << 20;
+
+  private final Preflight preflight;
+  private final JobContext context;
+  private final JobDraft draft;
+  private final RestoreAsNew request;
+  private final ResourceId name;
+  private final BackupManifest manifest;
+  private final ManagedVolume saved;
+
+  NewRestore(Preflight preflight, JobDraft draft, RestoreAsNew request) {
+    this.preflight = preflight;
+    this.draft = draft;
+    this.request = request;
+    context = preflight.context();
+    name = request.name();
+    manifest = request.manifest();
+    saved = manifest.volume().orElseThrow();
+  }
+
+  JobPlan plan() throws Refusal {
+    JobPlan plan;
+    try {
+      plan = manifest.vm().isPresent() ? vm(manifest.vm().get()) : fileSystem();
+    } catch (InvalidVmException e) {
+      throw new Refusal(VmErrors.invalidChange(name, e.getMessage()));
+    }
+    ManagedVolume volume = plan.volumes().getFirst();
+    if (volume.isSingle()) {
+      draft.warnings.add(VolumeRequests.singleReplicaWarning(volume));
+    }
+    return plan;
+  }
+
+  private JobPlan vm(VmRecord old) throws Refusal, InvalidVmException {
+    checkRequest(old);
+    List<NodeName> nodes = preflight.pair(request.target());
+    VmHosts hosts = new VmHosts(preflight, nodes, request.vmQuery().orElseThrow().hypervisor());
+    hosts.requireFreeName(name);
+    RestoredVm restored =
+        new RestoredVm(name, old, new VmJobs(context.record()).recordedAndPlanned().toList());
+    ResourceId volumeName = new ResourceId(VmSpec.defaultVolume(name.value()));
+    List<DiskChanges.NewDisk> sizes = sizes();
+    ManagedVolume blank =
+        new DiskChanges(context, preflight).create(volumeName, request.target(), sizes, one -> one);
+
+    RestoreHosts place = new RestoreHosts(hosts, context.record(), draft.warnings);
+    VmSpec spec =
+        new VmEntry(context, name)
+            .writeTo(
+                draft, place.adapted(requested(restored.spec(blank), nodes), request.bridge()));
+    hosts.requireMemory(spec.memoryBytes());
+    hosts.requireFirmware(spec);
+    VmPlatform platform = place.platform(old.platform(), spec);
+    VmRecord vm = restored.record(spec, platform, blank);
+    DiskChanges disks = new DiskChanges(context, preflight);
+    ManagedVolume volume =
+        disks.create(
+            volumeName,
+            request.target(),
+            sizes,
+            one -> one.withSeed(saved.seed().map(seed -> restored.seed(seed, vm))));
+    VmOptions.requireStorable(List.of(vm, volume));
+    disks.reserved().forEach(draft::record);
+    boolean start = request.start().orElse(restored.original().isEmpty());
+    restored.original().ifPresent(original -> warnOfCopy(original, start));
+
+    PlanBuilder job =
+        new PlanBuilder(VmTarget.of(vm, Optional.empty())).on(nodes, JobAction.VALIDATE_VM);
+    if (spec.flag("ssh-setup") && nodes.size() > 1) {
+      job.add(SshSteps.between(volume));
+    }
+    job.add(filledFromBackup(disks.preparation()));
+    job.undoneBy(disks.rollback());
+    job.add(disks.completion());
+    job.byLeader(JobAction.RECORD_VM);
+    if (start) {
+      job.byLeader(JobAction.WAIT_UNTIL_VM_STARTED);
+    }
+    PlannedVm planned =
+        new PlannedVm(name, vm.hypervisor(), VmRenderer.render(vm), Optional.empty(), start);
+    return job.creating(planned).plan(JobKind.CREATE_VM, disks.volumes());
+  }
+
+  private void checkRequest(VmRecord old) throws Refusal {
+    VmOptions.requireName(name);
+    requireFree(name, VolumeError.VM_EXISTS);
+    requireFree(new ResourceId(VmSpec.defaultVolume(name.value())), VolumeError.VOLUME_EXISTS);
+    context.locks().requireFree(VmJobs.LOCK, name);
+    if (request.mount().isPresent()) {
+      throw Preflight.invalid("--mount is only for a volume with a file system", "omit it");
+    }
+    for (String key : request.settings().keySet()) {
+      if (key.equals("volume") || key.startsWith("disks.") || key.startsWith("storage.")) {
+        throw Preflight.invalid(
+            "'" + key + "' cannot be set during a restore",
+            "choose the storage with --vg or --disk, and change the disks afterward");
+      }
+    }
+    boolean xen = request.vmQuery().orElseThrow().hypervisor().orElseThrow() == HypervisorType.XEN;
+    if (xen != (old.hypervisor() == HypervisorType.XEN)) {
+      throw RestoreRequests.mismatch(
+          "a restore cannot move a VM between Xen and KVM",
+          Fix.advice("see \"Restore without ha\" in docs/guides/vms/restore.md"));
+    }
+  }
+
+  private void requireFree(ResourceId id, VolumeError error) throws Refusal {
+    if (context.defines(id) || context.record().volume(id).isPresent()) {
+      throw new Refusal(
+          Kind.CONFLICT,
+          error,
+          "'" + id + "' already exists",
+          Fix.advice("to restore a copy, choose another name (--as NEW-NAME)"),
+          Fix.advice("to overwrite the existing disks, restore in place (--in-place)"));
+    }
+  }
+
+  private VmSpec requested(VmSpec spec, List<NodeName> nodes) throws Refusal {
+    VmSpec next = RequestedSpecs.changed(spec, ChangeVm.of(name, request.settings(), List.of()));
+    if (nodes.size() > 1) {
+      next = next.with("storage.nodes", nodes.getFirst() + "\n" + nodes.getLast());
+    }
+    if (request.target().volumeGroup().isPresent()) {
+      next = next.with("storage.volume-group", request.target().volumeGroup().get());
+    }
+    Optional<Integer> link = request.target().link();
+    return link.isEmpty() ? next : next.with("storage.link", link.get().toString());
+  }
+
+  private void warnOfCopy(VmRecord original, boolean start) {
+    draft.warnings.add(
+        "%s gets new MAC addresses, but may use the IP address of %s.%s"
+            .formatted(name, original.name(), start ? "" : " It is added as stopped."));
+  }
+
+  /**
+   * An image has the size of its DRBD device, which exceeds the disk's nominal size. With the same
+   * LVM extents, the nominal size gives the same device again.
+   */
+  private List<DiskChanges.NewDisk> sizes() throws Refusal {
+    List<DiskChanges.NewDisk> disks = new ArrayList<>();
+    for (BackupFile file : manifest.files()) {
+      int number = file.disk().orElseThrow();
+      long nominal = saved.disk(number).bytes();
+      long backing = new NewVolumes(context, preflight, request.target()).backingBytes(nominal);
+      boolean fits = RestoreRequests.deviceBytes(backing) >= file.bytes();
+      disks.add(
+          new DiskChanges.NewDisk(
+              number, fits ? nominal : Math.ceilDiv(file.bytes(), MIB) * MIB, Optional.empty()));
+    }
+    disks.sort(Comparator.comparingInt(DiskChanges.NewDisk::number));
+    return disks;
+  }
+
+  private JobPlan fileSystem() throws Refusal {
+    requireFree(name, VolumeError.VOLUME_EXISTS);
+    if (!request.settings().isEmpty()
+        || request.bridge().isPresent()
+        || request.start().isPresent()) {
+      throw Preflight.invalid(
+          "the backup contains a volume, not a VM", "omit --set, --bridge, --start and --no-start");
+    }
+    VolumeFileSystem fileSystem =
+        new VolumeFileSystem(
+            saved.fileSystem().orElseThrow().type(), request.mountPoint().orElseThrow());
+    for (ManagedVolume other : context.record().volumes()) {
+      if (other.fileSystem().filter(fs -> fs.directory().equals(fileSystem.directory())).isPresent()
+          && !other.isOldReplica()) {
+        throw Preflight.invalid(
+            "the volume '%s' is mounted on %s".formatted(other.name(), fileSystem.directory()),
+            "choose another directory with --mount");
+      }
+      if (other.hasClusterFileSystem() && other.id().equals(saved.id())) {
+        throw RestoreRequests.mismatch(
+            "an OCFS2 volume cannot be mounted beside its original",
+            Fix.advice(
+                "add --in-place, or see \"Restore single files\" in docs/guides/vms/restore.md"));
+      }
+    }
+    ManagedVolume volume =
+        new DiskChanges(context, preflight)
+            .prepared(
+                new NewVolumes(context, preflight, request.target())
+                    .allocate(
+                        name,
+                        sizes().getFirst().bytes(),
+                        Optional.of(fileSystem),
+                        Optional.empty()));
+    JobPlan blank = VolumePlans.create(volume, preflight.configuresOcfs2(volume, volume.nodes()));
+    draft.check(new VolumeResources(context, volume).added());
+    draft.record(volume);
+    return new PlanBuilder(name)
+        .add(filledFromBackup(blank.steps().subList(0, blank.pointOfNoReturn())))
+        .undoneBy(blank.rollback())
+        .add(blank.steps().subList(blank.pointOfNoReturn(), blank.steps().size()))
+        .plan(JobKind.CREATE, blank.volumes());
+  }
+
+  /** The backup overwrites every block through DRBD, so it replaces the zeros and the mkfs. */
+  private static List<JobStep> filledFromBackup(List<JobStep> creation) {
+    List<JobStep> steps = new ArrayList<>();
+    for (JobStep step : creation) {
+      JobAction action = step.action();
+      if (action != JobAction.ZERO && action != JobAction.CREATE_FILE_SYSTEM) {
+        steps.add(step);
+      }
+      if (action == JobAction.INITIALIZE || action == JobAction.INITIALIZE_SINGLE) {
+        steps.add(new JobStep(JobAction.FILL_FROM_BACKUP, step.volume(), step.nodes()));
+      }
+    }
+    return steps;
+  }
+}

@@ -1,0 +1,104 @@
+package ha.backup.restore;
+
+import ha.jobs.JobContext;
+import ha.model.NodeName;
+import ha.model.backup.BackupSettings;
+import ha.model.backup.BackupStatus;
+import ha.model.backup.BackupStatus.RestoreTestResult;
+import ha.model.backup.CronTimes;
+import ha.model.backup.StoredBackup;
+import ha.model.definition.Definitions;
+import ha.model.job.Job;
+import ha.model.job.JobState;
+import ha.model.job.RestoreTestDetail;
+import ha.model.ledger.BackupCoverage;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides when a restore test starts, and what its result is. */
+public record RestoreTests(ClusterRecord record) {
+  public Optional<Job> active() {
+    return record.jobs().stream()
+        .filter(job -> job.state().isActive() && RestoreTestDetail.of(job).isPresent())
+        .findFirst();
+  }
+
+  /** The backup that the schedule tests next. One test runs at a time. */
+  public Optional<StoredBackup> due(Definitions definitions, CronTimes times, Instant now) {
+    BackupSettings settings = definitions.backup().orElse(null);
+    if (settings == null || active().isPresent()) {
+      return Optional.empty();
+    }
+    BackupCoverage coverage = new BackupCoverage(definitions, record);
+    return coverage.statuses().stream()
+        .filter(status -> coverage.isIncluded(status.subject()))
+        .filter(status ->
+            settings
+                .restoreTest()
+                .schedule()
+                .flatMap(cron -> times.next(cron, settings.zone(), lastAttempt(status)))
+                .filter(next -> !next.isAfter(now))
+                .isPresent())
+        .flatMap(status -> status.last().stream())
+        .findFirst();
+  }
+
+  /** A canceled test has no result, but waits for the next scheduled time too. */
+  private Instant lastAttempt(BackupStatus status) {
+    Stream<Instant> canceled =
+        record.jobs().stream()
+            .filter(job -> job.canceledBy().isPresent())
+            .filter(job ->
+                RestoreTestDetail.of(job)
+                    .filter(test -> test.subject().equals(status.subject()))
+                    .isPresent())
+            .map(Job::changed);
+    return Stream.concat(canceled, status.test().map(RestoreTestResult::at).stream())
+        .max(Comparator.naturalOrder())
+        .orElse(status.since());
+  }
+
+  /** For a job that has ended. A cancellation or a lost node proves nothing about the backup. */
+  static List<LedgerEntry> result(JobContext context, Job job) {
+    RestoreTestDetail test = RestoreTestDetail.of(job).orElse(null);
+    if (test == null || job.canceledBy().isPresent()) {
+      return List.of();
+    }
+    NodeName node = job.plan().steps().getLast().nodes().getFirst();
+    boolean passed = job.state() == JobState.DONE;
+    if (!passed && !context.members().contains(node)) {
+      return List.of();
+    }
+    Optional<String> detail = passed ? test.notBooted(job) : Optional.of(job.cause());
+    RestoreTestResult result =
+        new RestoreTestResult(
+            context.at(),
+            job.id(),
+            node,
+            test.backup(),
+            passed,
+            detail.isEmpty(),
+            detail.orElse(""));
+    BackupCoverage coverage = new BackupCoverage(context.definitions(), context.record());
+    boolean current =
+        coverage.subjects().contains(test.subject())
+            && context
+                .definitions()
+                .backup()
+                .filter(settings -> settings.repository().equals(test.repository()))
+                .isPresent();
+    return current
+        ? List.of(
+            LedgerEntry.BackupChanged.to(
+                context.at(),
+                coverage
+                    .statusOrNew(test.subject(), test.repository(), context.at())
+                    .tested(result)))
+        : List.of();
+  }
+}

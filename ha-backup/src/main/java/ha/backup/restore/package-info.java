@@ -1,0 +1,5 @@
+/** Restores and tests backups. */
+@NullMarked
+package ha.backup.restore;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,95 @@
+package ha.backup.restic;
+
+import static ha.backup.restic.ResticTest.assertFails;
+import static ha.backup.restic.TestRepository.TIMEOUT;
+import static ha.backup.restic.TestRepository.WEB;
+import static ha.backup.restic.TestRepository.backUp;
+import static ha.backup.restic.TestRepository.random;
+import static ha.backup.restic.TestRepository.restore;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.agents.Tools;
+import ha.backup.restic.ResticException.ResticFailure;
+import ha.model.backup.StoredBackup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real restic on a NAS that has lost or damaged a file, or has become read-only. */
+final class DamagedRepositoryTest {
+  private static final Instant AT = Instant.parse("2026-03-01T02:00:00Z");
+  private static final byte[] DATA = random(1 << 20);
+
+  private final TestRepository node;
+  private final Restic restic;
+
+  DamagedRepositoryTest(@TempDir Path root) throws IOException {
+    node = new TestRepository(root);
+    restic = node.directory();
+  }
+
+  /** A restore test that reads the node's cache would pass, unlike a restore on a new server. */
+  @Test
+  void theNodeThatMadeABackupNoticesADamagedIndex() throws Exception {
+    StoredBackup backup = backUp(restic, WEB, node.source(DATA), AT);
+    assertThat(restore(restic, backup, 0)).isEqualTo(DATA);
+    Path index = largestFile("index");
+    byte[] zeros = new byte[(int) Files.size(index)];
+    Files.delete(index);
+    Files.write(index, zeros);
+
+    assertThatThrownBy(() -> restore(restic, backup, 0)).isInstanceOf(ResticException.class);
+  }
+
+  /** restic trusts its index, and does not store the lost data again. */
+  @Test
+  void aBackupThatNeedsALostFileCountsOnlyAfterTheRepair() throws Exception {
+    StoredBackup first = backUp(restic, WEB, node.source(DATA), AT);
+    Files.delete(largestFile("data"));
+
+    assertFails(
+        ResticFailure.DAMAGED,
+        "restic rebuild-index",
+        () -> backUp(restic, WEB, node.source(DATA), AT.plusSeconds(1)));
+    assertThat(restic.contents(TIMEOUT).backups()).containsExactly(first);
+
+    node.run(restic.command("rebuild-index"));
+    StoredBackup repaired = backUp(restic, WEB, node.source(DATA), AT.plusSeconds(2));
+    assertThat(restore(restic, repaired, 0)).isEqualTo(DATA);
+  }
+
+  /** Version 0.18 retries its lock file for 15 minutes. */
+  @Test
+  @Timeout(120)
+  void aReadOnlyFileSystemCanBeRestoredFrom() throws Exception {
+    TestRepository.needRoot();
+    Path disk = Files.createDirectory(node.root.resolve("nas"));
+    node.run(Tools.command("mount", "-t", "tmpfs", "-o", "size=4m", "test", disk.toString()));
+    try {
+      Restic nas = node.open(TestRepository.create(disk).toString());
+      StoredBackup backup = backUp(nas, WEB, node.source(DATA), AT);
+      node.run(Tools.command("mount", "-o", "remount,ro", disk.toString()));
+
+      assertThat(restore(nas, backup, 0)).isEqualTo(DATA);
+      assertFails(ResticFailure.ACCESS_DENIED, "read-only", () -> nas.awaitWritable(TIMEOUT));
+    } finally {
+      node.run(Tools.command("umount", "--lazy", disk.toString()));
+    }
+  }
+
+  private Path largestFile(String directory) throws IOException {
+    try (Stream<Path> files = Files.walk(node.root.resolve("repository").resolve(directory))) {
+      return files
+          .filter(Files::isRegularFile)
+          .max(Comparator.comparingLong(file -> file.toFile().length()))
+          .orElseThrow();
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package ha.daemon.api.config;
+
+import ha.backup.BackupJobs;
+import ha.backup.SnapshotReserve;
+import ha.backup.restore.RestoreJobs;
+import ha.jobs.JobTypes;
+import ha.storage.plan.VolumeJobs;
+import ha.storage.plan.VolumeRequests;
+import ha.vm.image.ImageJobs;
+import ha.vm.plan.VmJobTypes;
+import ha.vm.snapshot.SnapshotJobs;
+import java.util.List;
+
+/** Registers the features that have jobs. */
+public final class JobFeatures {
+  public static final JobTypes ALL =
+      new JobTypes(
+          List.of(
+              VolumeJobs.TYPES,
+              VmJobTypes.TYPES,
+              ImageJobs.TYPES,
+              SnapshotJobs.TYPES,
+              BackupJobs.TYPES,
+              RestoreJobs.TYPES),
+          List.of(SnapshotReserve::protect, VolumeRequests::warnOfSingleReplica));
+
+  private JobFeatures() {}
+}

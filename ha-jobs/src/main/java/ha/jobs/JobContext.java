@@ -1,0 +1,105 @@
+package ha.jobs;
+
+import ha.api.Refusal;
+import ha.api.Replica;
+import ha.api.ResourceStatus;
+import ha.model.Formats;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.Revision;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/**
+ * The leader's view of the cluster, as far as jobs depend on it.
+ *
+ * @param members the online nodes
+ * @param inMaintenance the nodes on which nothing may be done
+ * @param off the nodes that are known to run no daemon
+ * @param settled whether the cluster has nothing left to do
+ * @param state the state of a resource on a member
+ */
+public record JobContext(
+    Instant at,
+    Definitions definitions,
+    ClusterRecord record,
+    Set<NodeName> members,
+    Set<NodeName> inMaintenance,
+    Set<NodeName> off,
+    boolean settled,
+    BiFunction<ResourceId, NodeName, ResourceStatus.State> state,
+    ConfigurationCheck configuration,
+    int format,
+    JobTypes types) {
+
+  /** Checks a new configuration as {@code hactl apply} does. */
+  @FunctionalInterface
+  public interface ConfigurationCheck {
+    /** The log entries that apply it. */
+    public List<LedgerEntry> entries(String yaml, String author, String reason) throws Refusal;
+  }
+
+  /** True if all nodes know one of the {@link Formats}. */
+  public boolean supports(int needed) {
+    return format >= needed;
+  }
+
+  public JobLocks locks() {
+    return new JobLocks(types, record.jobs());
+  }
+
+  public List<NodeName> online(List<NodeName> nodes) {
+    return nodes.stream().filter(members::contains).toList();
+  }
+
+  /** The text of the active configuration. */
+  public String yaml() {
+    return record.revision().map(Revision::yaml).orElse("");
+  }
+
+  public boolean defines(ResourceId id) {
+    return definitions.resources().values().stream()
+        .flatMap(top -> top.withParts().stream())
+        .anyMatch(part -> part.id().equals(id));
+  }
+
+  public boolean isOnStandby(NodeName node) {
+    return record.overrides().stream()
+        .anyMatch(fact ->
+            fact.override() instanceof OperatorOverride.Standby standby
+                && standby.node().equals(node));
+  }
+
+  /** The states of a resource on all members. */
+  public List<ResourceStatus.State> states(ResourceId resource) {
+    return members.stream().map(node -> state.apply(resource, node)).toList();
+  }
+
+  /** The last reported state of a member's replica; empty if it is stopped. */
+  public Optional<Replica> replica(ResourceId volume, NodeName node) {
+    return Replica.of(record.attributes(), volume, node).filter(_ -> members.contains(node));
+  }
+
+  public boolean isStopRequested(ResourceId resource) {
+    return record.overrides().stream()
+        .anyMatch(fact -> fact.override().equals(LeaderStep.stopOf(resource)));
+  }
+
+  /** True if the node was fenced, has shut down with all its resources, or was removed. */
+  public boolean isConfirmedOff(NodeName node) {
+    return !members.contains(node)
+        && (!definitions.nodes().containsKey(node)
+            || (off.contains(node) && record.node(node).keeps().isEmpty()));
+  }
+
+  public boolean isMarked(ResourceId volume, NodeName node) {
+    return record.override(OperatorOverride.ReplicaBehind.key(volume, node)).isPresent();
+  }
+}

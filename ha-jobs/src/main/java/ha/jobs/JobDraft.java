@@ -1,0 +1,140 @@
+package ha.jobs;
+
+import ha.api.ApiError;
+import ha.api.Refusal;
+import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobSubmission;
+import ha.api.job.VolumeRequest;
+import ha.model.ResourceId;
+import ha.model.job.Job;
+import ha.model.job.JobPlan;
+import ha.model.ledger.LedgerEntry;
+import ha.model.volume.ManagedVolume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Collects the parts of a job while the leader plans it. Use it once. */
+public final class JobDraft {
+  /** Committed when the job is accepted. */
+  public final List<LedgerEntry> entries = new ArrayList<>();
+
+  public final List<String> warnings = new ArrayList<>();
+  private final JobContext context;
+  private final JobSubmission submission;
+  private final String author;
+  private final String reason;
+  private String yaml;
+  private boolean showsYaml;
+  private Function<ApiError, Optional<JobPlan>> failedPlan = _ -> Optional.empty();
+  private Optional<Job> job = Optional.empty();
+
+  public JobDraft(JobContext context, JobSubmission submission, String author) {
+    this.context = context;
+    this.submission = submission;
+    this.author = author;
+    reason = submission.request().reason();
+    yaml = context.yaml();
+  }
+
+  /**
+   * Turns the request into a job, or refuses it. A refused request has changed nothing.
+   *
+   * @param differ makes the diff from an old and a new configuration
+   */
+  public JobDecision<JobAnswer> decide(BinaryOperator<String> differ) throws Refusal {
+    try {
+      plan();
+    } catch (Refusal e) {
+      Job refused = started(failedPlan.apply(e.error()).orElseThrow(() -> e));
+      entries.clear();
+      warnings.clear();
+      yaml = context.yaml();
+      record(new JobUpdate(refused, context.at()).failed(Optional.empty(), e.error().message()));
+    }
+    String diff = yaml.equals(context.yaml()) ? "" : differ.apply(context.yaml(), yaml);
+    return new JobDecision<>(
+        isDryRun() ? List.of() : entries,
+        new JobAnswer(job, diff, warnings, Optional.of(yaml).filter(_ -> showsYaml)));
+  }
+
+  private void plan() throws Refusal {
+    VolumeRequest request = submission.request().request();
+    Optional<JobPlan> plan = context.types().of(request.getClass()).plan(this, request);
+    if (plan.isPresent()) {
+      context.types().check(this, plan.get());
+      Job started = started(plan.get());
+      record(started);
+      context
+          .locks()
+          .acquire(started)
+          .ifPresent(lock -> entries.add(new LedgerEntry.VmOperationChanged(context.at(), lock)));
+    }
+  }
+
+  private Job started(JobPlan plan) {
+    long next = context.record().jobs().stream().mapToLong(Job::id).max().orElse(0) + 1;
+    return JobUpdate.start(isDryRun() ? 0 : next, plan, author, context.at());
+  }
+
+  public JobContext context() {
+    return context;
+  }
+
+  public JobSubmission submission() {
+    return submission;
+  }
+
+  public boolean isDryRun() {
+    return submission.request().dryRun();
+  }
+
+  /** The answer to a dry run includes the whole new configuration. */
+  public void showConfiguration() {
+    showsYaml = isDryRun();
+  }
+
+  /** Answers with a job that is already doing the work. */
+  public void join(Job active) {
+    job = Optional.of(active);
+  }
+
+  /**
+   * A lasting refusal becomes a job with this plan that has failed at its first step, which must be
+   * the leader's.
+   */
+  public void recordRefusals(Predicate<ApiError> lasting, JobPlan plan) {
+    failedPlan = error -> Optional.of(plan).filter(_ -> lasting.test(error));
+  }
+
+  /**
+   * Adds a running resource. An earlier one with its name may have been stopped before its removal.
+   */
+  public void adopt(ResourceId resource, String next) throws Refusal {
+    String why = "adopted resource " + resource + (reason.isEmpty() ? "" : ": " + reason);
+    String stop = LeaderStep.stopOf(resource).key();
+    if (context.record().override(stop).isPresent()) {
+      entries.add(new LedgerEntry.OverrideLifted(context.at(), stop, author, why));
+    }
+    entries.addAll(context.configuration().entries(next, author, why));
+    yaml = next;
+  }
+
+  /** Refuses now what the job could not apply later. */
+  public void check(String next) throws Refusal {
+    context.configuration().entries(next, author, reason);
+    yaml = next;
+  }
+
+  public void record(ManagedVolume volume) {
+    entries.add(new LedgerEntry.VolumeChanged(context.at(), volume.name(), Optional.of(volume)));
+  }
+
+  private void record(Job next) {
+    job = Optional.of(next);
+    entries.add(new LedgerEntry.JobChanged(context.at(), next, reason));
+  }
+}

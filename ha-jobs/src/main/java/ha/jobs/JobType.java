@@ -1,0 +1,185 @@
+package ha.jobs;
+
+import ha.api.ApiError;
+import ha.api.Refusal;
+import ha.api.job.HostInventory.InventoryQuery;
+import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.VolumeRequest;
+import ha.model.NodeName;
+import ha.model.job.Job;
+import ha.model.job.JobPlan;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.ledger.LedgerEntry;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * All that the engine knows about one kind of request. Do not change a type after its registration.
+ */
+public final class JobType<R extends VolumeRequest> {
+  /** A part of the planning, which may refuse the request. */
+  @FunctionalInterface
+  public interface Planning<P, R, T> {
+    T apply(P planner, R request) throws Refusal;
+  }
+
+  /** Handles a request that only checks or records something. */
+  @FunctionalInterface
+  public interface DirectAction<P, R> {
+    void apply(P planner, R request) throws Refusal;
+  }
+
+  /** Selects the facts that a server must report before the leader plans. */
+  @FunctionalInterface
+  public interface HostQuery<R> {
+    InventoryQuery of(R request, NodeName node, ClusterApi cluster) throws Refusal;
+  }
+
+  final Class<R> request;
+  final Map<LockScope, JobLocks.Access> locks = new LinkedHashMap<>();
+  final List<StepHandlers> handlers = new ArrayList<>();
+  final List<JobSchedule> schedules = new ArrayList<>();
+  Predicate<JobPlan> owns = _ -> false;
+  boolean blocksMigration;
+  Function<LeaderStep, List<LedgerEntry>> whenEnded = _ -> List.of();
+
+  private final Planning<JobDraft, R, Optional<JobPlan>> planner;
+  private int format = Job.FORMAT;
+  private ApiError unsupported = ApiError.upgradeRequired("jobs are not supported");
+  private Predicate<R> needsHosts = _ -> true;
+  private HostQuery<R> hostQuery =
+      (asked, node, _) ->
+          new InventoryQuery(asked.target().disk(node), asked.mountPoint(), asked.vmQuery());
+  private DirectAction<ClusterApi, JobPlan> dryRunCheck = (_, _) -> {};
+
+  private JobType(Class<R> request, Planning<JobDraft, R, Optional<JobPlan>> planner) {
+    this.request = request;
+    this.planner = planner;
+  }
+
+  /** A request that starts a job, unless it is refused. */
+  public static <P, R extends VolumeRequest> JobType<R> of(
+      Class<R> request, Function<JobDraft, P> planner, Planning<P, R, JobPlan> plan) {
+    return ifNeeded(request, planner, (p, asked) -> Optional.of(plan.apply(p, asked)));
+  }
+
+  /** A request whose planner may find nothing to do. */
+  public static <P, R extends VolumeRequest> JobType<R> ifNeeded(
+      Class<R> request, Function<JobDraft, P> planner, Planning<P, R, Optional<JobPlan>> plan) {
+    return new JobType<>(request, (draft, asked) -> plan.apply(planner.apply(draft), asked));
+  }
+
+  public static <P, R extends VolumeRequest> JobType<R> withoutJob(
+      Class<R> request, Function<JobDraft, P> planner, DirectAction<P, R> action) {
+    return ifNeeded(
+        request,
+        planner,
+        (p, asked) -> {
+          action.apply(p, asked);
+          return Optional.empty();
+        });
+  }
+
+  /** The request gets this error until all nodes know the format. */
+  public JobType<R> since(int minimum, ApiError error) {
+    format = minimum;
+    unsupported = error;
+    return this;
+  }
+
+  /** The log does not store the request, so a type recognizes its jobs by their plans. */
+  public JobType<R> storedAs(Predicate<JobPlan> plans) {
+    owns = plans;
+    return this;
+  }
+
+  public JobType<R> storedAs(JobKind... kinds) {
+    return storedAs(plan -> List.of(kinds).contains(plan.kind()));
+  }
+
+  /** Other jobs may read it at the same time. */
+  public JobType<R> reads(LockScope scope) {
+    locks.put(scope, JobLocks.Access.READ);
+    return this;
+  }
+
+  /** As {@link #reads}, but the job overtakes those that are still waiting. */
+  public JobType<R> readsUrgently(LockScope scope) {
+    locks.put(scope, JobLocks.Access.URGENT_READ);
+    return this;
+  }
+
+  /** No other job may use them at the same time. */
+  public JobType<R> changes(LockScope... scopes) {
+    List.of(scopes).forEach(scope -> locks.put(scope, JobLocks.Access.CHANGE));
+    return this;
+  }
+
+  /** The job must not overlap with a live migration of its target. */
+  public JobType<R> blocksMigration() {
+    blocksMigration = true;
+    return this;
+  }
+
+  /** The handlers of all steps that the job can have. */
+  public JobType<R> handledBy(StepHandlers... groups) {
+    handlers.addAll(List.of(groups));
+    return this;
+  }
+
+  /** These entries are committed together with the job's end, whatever its result. */
+  public JobType<R> whenEnded(Function<LeaderStep, List<LedgerEntry>> entries) {
+    whenEnded = entries;
+    return this;
+  }
+
+  public JobType<R> dueBy(JobSchedule schedule) {
+    schedules.add(schedule);
+    return this;
+  }
+
+  /** By default, each online server reports its storage. */
+  public JobType<R> queriesHosts(HostQuery<R> query) {
+    hostQuery = query;
+    return this;
+  }
+
+  public JobType<R> queriesHostsIf(Predicate<R> needed) {
+    needsHosts = needed;
+    return this;
+  }
+
+  /** In a dry run, this takes the place of the job's own validation steps. */
+  public JobType<R> checksDryRun(DirectAction<ClusterApi, JobPlan> check) {
+    dryRunCheck = check;
+    return this;
+  }
+
+  public Optional<JobPlan> plan(JobDraft draft, VolumeRequest asked) throws Refusal {
+    if (!draft.context().supports(format)) {
+      throw new Refusal(unsupported);
+    }
+    return planner.apply(draft, request.cast(asked));
+  }
+
+  /** Collects the servers' inventories, and has the leader plan the job from them. Blocks. */
+  JobAnswer start(JobRequest job, ClusterApi cluster) throws Refusal {
+    R asked = request.cast(job.request());
+    Map<NodeName, InventoryQuery> queries = new TreeMap<>();
+    for (NodeName node : needsHosts.test(asked) ? cluster.onlineServers() : List.<NodeName>of()) {
+      queries.put(node, hostQuery.of(asked, node, cluster));
+    }
+    JobAnswer answer = cluster.submit(job, cluster.inventories(queries));
+    if (job.dryRun() && answer.job().isPresent()) {
+      dryRunCheck.apply(cluster, answer.job().get().plan());
+    }
+    return answer;
+  }
+}

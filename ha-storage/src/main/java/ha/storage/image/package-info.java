@@ -1,5 +1,0 @@
-/** Reads the headers and tables of disk images and ISOs, to detect missing data. */
-@NullMarked
-package ha.storage.image;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,100 @@
+package ha.storage.job;
+
+import ha.api.ReplicaProblems.VolumeReplicasDiffer;
+import ha.api.StatusProblem;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.ledger.ClusterRecord;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import ha.model.plan.Problem;
+import ha.model.volume.ManagedVolume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Problems of managed volumes, for the status. */
+public interface ManagedVolumeProblems {
+  static List<StatusProblem> of(ClusterRecord record) {
+    List<StatusProblem> problems = new ArrayList<>();
+
+    for (ManagedVolume volume : record.volumes()) {
+      if (volume.isOldReplica() || (volume.isSingle() && volume.complete())) {
+        NodeName node = volume.nodes().getFirst();
+        problems.add(
+            StatusProblem.of(
+                Problem.Severity.WARNING,
+                Optional.of(volume.name()),
+                Optional.empty(),
+                volume.isOldReplica()
+                    ? new VolumeOldReplica(volume.asOnDisk().name(), node)
+                    : new VolumeSingleReplica(volume.name(), node)));
+        continue;
+      }
+      Optional<ProblemKind> kind =
+          !volume.complete() && record.activeJob(volume.name()).isEmpty()
+              ? Optional.of(new VolumeIncomplete(volume.name()))
+              : volume
+                  .verify()
+                  .last()
+                  .filter(result -> result.differentBytes() > 0)
+                  .map(result -> new VolumeReplicasDiffer(volume.name(), result.differentBytes()));
+      kind.map(found ->
+              StatusProblem.of(
+                  Problem.Severity.WARNING, Optional.of(volume.name()), Optional.empty(), found))
+          .ifPresent(problems::add);
+    }
+    return problems;
+  }
+
+  record VolumeIncomplete(ResourceId volume) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the volume "
+          + volume
+          + " is incomplete, because a job did not finish creating or removing it";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("volume", "remove", volume));
+    }
+  }
+
+  record VolumeSingleReplica(ResourceId volume, NodeName node) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the volume " + volume + " has only one replica, on " + node;
+    }
+
+    @Override
+    public String next() {
+      return "it cannot fail over, and a disk failure loses its data";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("volume", "replicate").after("when a second server is online, run"));
+    }
+  }
+
+  record VolumeOldReplica(ResourceId volume, NodeName node) implements ProblemKind {
+    @Override
+    public String text() {
+      return node
+          + " has an old replica of "
+          + volume
+          + ", which was changed or removed while that node was off";
+    }
+
+    @Override
+    public String next() {
+      return "the cluster never starts this replica";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("volume", "replicate").after("when " + node + " is online, run"));
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package ha.vm.host;
+
+import ha.agents.guest.StartCheck;
+import ha.agents.vm.HostQueries;
+import ha.api.job.VmHost.HypervisorFacts;
+import ha.host.domain.CpuModels;
+import ha.host.libvirt.DomainCapabilities;
+import ha.host.libvirt.GuestPlatform;
+import ha.host.libvirt.LibvirtDriver;
+import ha.model.vm.FirmwarePackage;
+import ha.model.vm.HypervisorType;
+import ha.storage.host.StorageTools;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Inspects libvirt for a new VM. */
+public record LibvirtTools(StorageTools tools) {
+
+  private static final LibvirtDriver VIRSH = LibvirtDriver.SYSTEM;
+
+  /** Only the {@code candidates} among the CPU models are verified, because each costs a call. */
+  HypervisorFacts facts(HypervisorType type, List<String> candidates)
+      throws IOException, InterruptedException {
+    DomainCapabilities capabilities =
+        tools.query(VIRSH.domainCapabilities(GuestPlatform.ofNewVm(type)));
+    String memory = tools.host().read("/proc/meminfo").orElse("");
+    List<String> models = new ArrayList<>();
+    for (String model : capabilities.usableCpuModels()) {
+      if (!candidates.contains(model) || acceptsCpu(type, model)) {
+        models.add(model);
+      }
+    }
+    return new HypervisorFacts(
+        tools.query(VIRSH.allNames()),
+        capabilities
+            .machine()
+            .orElseThrow(() -> new IOException("virsh domcapabilities reports no machine type")),
+        models,
+        HostQueries.number(memory, "MemTotal") << 10,
+        HostQueries.number(memory, "MemAvailable") << 10,
+        tools.query(VIRSH.assignedMemoryBytes()),
+        CpuModels.mitigations(capabilities.extraCpuFeatures()),
+        new StartCheck(tools.host()).state(type).uuid(),
+        firmwarePackages());
+  }
+
+  private List<FirmwarePackage> firmwarePackages() throws IOException, InterruptedException {
+    List<FirmwarePackage> installed = new ArrayList<>();
+    for (FirmwarePackage candidate : FirmwarePackage.values()) {
+      if (!tools.host().list(candidate.file()).isEmpty()) {
+        installed.add(candidate);
+      }
+    }
+    return installed;
+  }
+
+  /**
+   * QEMU decides which models are listed as usable. A start or migration is checked against
+   * libvirt's own definition of the model, which can require more features.
+   */
+  private boolean acceptsCpu(HypervisorType type, String model) throws InterruptedException {
+    return tools.succeeds(VIRSH.compareCpuModel(GuestPlatform.ofNewVm(type), model));
+  }
+}

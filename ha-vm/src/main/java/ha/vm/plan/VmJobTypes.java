@@ -1,0 +1,163 @@
+package ha.vm.plan;
+
+import ha.api.ApiError;
+import ha.api.Endpoints;
+import ha.api.Refusal;
+import ha.api.VmErrors;
+import ha.api.job.HostInventory;
+import ha.api.job.HostInventory.InventoryQuery;
+import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.api.job.VmHost;
+import ha.api.job.VmHost.VmQuery;
+import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest;
+import ha.api.job.VolumeRequest.AdoptVm;
+import ha.api.job.VolumeRequest.ApplyVm;
+import ha.api.job.VolumeRequest.ChangeVm;
+import ha.api.job.VolumeRequest.CheckVmMemory;
+import ha.api.job.VolumeRequest.ConvertVm;
+import ha.api.job.VolumeRequest.CreateVm;
+import ha.api.job.VolumeRequest.RemoveVm;
+import ha.api.job.VolumeRequest.ReplicateVolume;
+import ha.api.job.VolumeRequest.SetUpSsh;
+import ha.api.job.VolumeRequest.VmRequest;
+import ha.host.domain.TypedVms;
+import ha.jobs.ClusterApi;
+import ha.jobs.JobSchedule;
+import ha.jobs.JobType;
+import ha.model.Formats;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.job.VmTarget;
+import ha.model.ledger.Revision;
+import ha.model.message.Fix;
+import ha.model.vm.VmRecord;
+import ha.model.yaml.YamlReader;
+import ha.storage.plan.VolumeJobs;
+import ha.vm.host.VmStepRunner;
+import ha.vm.job.VmJobs;
+import ha.vm.job.VmLeaderSteps;
+import ha.vm.ssh.SshSteps;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The job types that create, change and remove VMs. */
+public final class VmJobTypes {
+  private static final JobSchedule UNAPPLIED =
+      new JobSchedule(
+          "vm-jobs",
+          Duration.ofSeconds(30),
+          Duration.ZERO,
+          JobSchedule.PerCheck.ALL,
+          (definitions, _) -> !definitions.vms().isEmpty(),
+          VmJobTypes::unapplied);
+
+  public static final List<JobType<?>> TYPES =
+      List.of(
+          onVm(JobType.of(CreateVm.class, VmRequests::new, VmRequests::create))
+              .storedAs(JobKind.CREATE_VM)
+              .whenEnded(VmLeaderSteps::keepNewDisks),
+          typed(ChangeVm.class, VmRequests::plan)
+              .storedAs(JobKind.CHANGE_VM, JobKind.GROW)
+              .blocksMigration()
+              .queriesHosts(VmJobTypes::hostQuery)
+              .whenEnded(VmLeaderSteps::keepNewDisks),
+          // Its job is stored as one of the two above.
+          typed(ApplyVm.class, VmRequests::reconcile)
+              .queriesHosts(VmJobTypes::hostQuery)
+              .dueBy(UNAPPLIED),
+          typed(ConvertVm.class, VmRequests::plan).storedAs(JobKind.CONVERT_VM).blocksMigration(),
+          typed(AdoptVm.class, VmRequests::plan)
+              .storedAs(JobKind.ADOPT_VM)
+              .queriesHostsIf(_ -> false),
+          typed(RemoveVm.class, VmRequests::plan)
+              .storedAs(JobKind.REMOVE_VM, JobKind.REMOVE)
+              .blocksMigration()
+              .queriesHostsIf(request -> !request.deleteVolumes().isEmpty()),
+          onVm(JobType.of(SetUpSsh.class, VmRequests::new, VmRequests::setUpSsh))
+              .storedAs(JobKind.SETUP_SSH),
+          onVm(JobType.ifNeeded(ReplicateVolume.class, VmRequests::new, VmRequests::replicate))
+              .storedAs(JobKind.REPLICATE)
+              .since(
+                  Formats.SINGLE_FAILURES,
+                  ApiError.upgradeRequired("this command is not supported")),
+          JobType.withoutJob(
+              CheckVmMemory.class, draft -> draft.submission().hosts(), VmHosts::requireMemory));
+
+  private VmJobTypes() {}
+
+  /** Gives a job type the locks, the steps and the validation of a VM and its volume. */
+  public static <R extends VolumeRequest> JobType<R> onVm(JobType<R> type) {
+    return VolumeJobs.onVolumes(type)
+        .changes(VmJobs.LOCK, SshSteps.LOCK)
+        .handledBy(VmLeaderSteps.HANDLERS, VmStepRunner.HANDLERS, SshSteps.HANDLERS)
+        .checksDryRun(VmJobTypes::validate);
+  }
+
+  private static <R extends VmRequest> JobType<R> typed(
+      Class<R> request, JobType.Planning<VmRequests, R, Optional<JobPlan>> planner) {
+    return onVm(JobType.ifNeeded(request, VmRequests::new, planner))
+        .since(Formats.TYPED_VMS, VmErrors.upgradeRequired());
+  }
+
+  private static List<JobSchedule.DueRequest> unapplied(JobSchedule.ScheduleInput state) {
+    Revision revision = state.record().revision().orElseThrow();
+    String reason = "revision " + revision.number() + " by " + revision.author();
+    return new VmJobs(state.record())
+        .due(state.definitions()).stream()
+            .map(vm ->
+                new JobSchedule.DueRequest(
+                    new ApplyVm(vm, Optional.empty(), true), reason, "job for the VM " + vm))
+            .toList();
+  }
+
+  private static InventoryQuery hostQuery(VmRequest request, NodeName node, ClusterApi cluster)
+      throws Refusal {
+    Optional<Definitions> wanted =
+        request instanceof ApplyVm apply && apply.yaml().isPresent()
+            ? YamlReader.definitionsIn("cluster.yaml", apply.yaml().get())
+            : cluster.configuration();
+    ManagedVolumeList state = cluster.ask(Endpoints.MANAGED_VOLUMES);
+    return new InventoryQuery(
+        Optional.empty(),
+        Optional.empty(),
+        wanted.isEmpty()
+            ? Optional.empty()
+            : RequestedSpecs.query(
+                request, wanted.get(), new TypedVms(state.vms(), state.volumes()), node));
+  }
+
+  private static void validate(ClusterApi cluster, JobPlan plan) throws Refusal {
+    VmRecord vm = plan.target().flatMap(VmTarget::record).orElse(null);
+    if (vm == null) {
+      return;
+    }
+    var query =
+        new InventoryQuery(
+            Optional.empty(), Optional.empty(), Optional.of(VmQuery.validationOf(vm)));
+    ClusterApi.Inventories answers =
+        cluster.inventories(
+            plan.steps().stream()
+                .filter(step -> step.action() == JobAction.VALIDATE_VM)
+                .flatMap(step -> step.nodes().stream())
+                .collect(Collectors.toMap(node -> node, _ -> query)));
+    if (!answers.errors().isEmpty()) {
+      throw new Refusal(answers.errors().firstEntry().getValue());
+    }
+    for (HostInventory host : answers.hosts()) {
+      Optional<String> problem = host.vm().flatMap(VmHost::problem);
+      if (problem.isPresent()) {
+        throw new Refusal(
+            ApiError.Kind.REFUSED,
+            VolumeError.VM_HOST_UNSUITABLE,
+            host.node() + " could not start " + vm.name() + ": " + problem.get(),
+            Fix.advice("correct the settings of the VM, or prepare the node"));
+      }
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Answers the read-only requests about VMs. */
+@NullMarked
+package ha.vm.query;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,110 @@
+package ha.vm.snapshot;
+
+import ha.api.Refusal;
+import ha.api.ResourceStatus.State;
+import ha.jobs.JobContext;
+import ha.jobs.JobDraft;
+import ha.jobs.NodeHandlers;
+import ha.jobs.PlanBuilder;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.job.JobAction;
+import ha.model.job.JobStep;
+import ha.model.job.VmTarget;
+import ha.model.message.Fix;
+import ha.model.vm.VmRecord;
+import ha.model.vm.VmSpec;
+import ha.model.volume.ManagedVolume;
+import ha.storage.plan.Preflight;
+import ha.vm.plan.VmRequests;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The steps around the one in which a node overwrites a volume. They stop and start the job's VM,
+ * or the volume's file system if the job has no VM. The volume is {@linkplain
+ * ManagedVolume#halfWritten half written} in between, and stays so if the job ends there.
+ */
+public record OverwriteSteps(ManagedVolume volume, NodeName writer) {
+  /** Chooses the Primary if it is a candidate, and otherwise one that can be promoted. */
+  public static OverwriteSteps of(
+      Preflight preflight, ManagedVolume volume, List<NodeName> candidates) throws Refusal {
+    JobContext context = preflight.context();
+    NodeName writer =
+        candidates.stream()
+            .filter(node ->
+                context.replica(volume.name(), node).isPresent()
+                    && !context.isOnStandby(node)
+                    && !context.isMarked(volume.name(), node))
+            .min(
+                Comparator.comparing(
+                    node -> context.state().apply(volume.name(), node) != State.PROMOTED))
+            .orElseThrow(() ->
+                Preflight.notReady(
+                    "the job must write to '%s' on %s, but the volume cannot be promoted there"
+                        .formatted(volume.name(), Phrases.any(candidates)),
+                    Fix.hactl("volume", "show", volume.name())));
+    preflight.host(writer);
+    return new OverwriteSteps(volume, writer);
+  }
+
+  /** DRBD cannot demote an open device, and the node would be fenced. */
+  public static boolean blocksDemotion(JobStep step, NodeHandlers.NodeActivity node) {
+    return node.running().stream()
+        .anyMatch(operation ->
+            operation.resource().base().equals(step.volume().value())
+                && List.of("demote", "stop").contains(operation.operation()));
+  }
+
+  /** {@code saved} is absent if the VM keeps its current settings. */
+  public PlanBuilder ofVm(
+      JobDraft draft, VmRecord current, Optional<VmSpec> saved, JobAction check, JobAction write)
+      throws Refusal {
+    JobContext context = draft.context();
+    Optional<VmRecord> restored =
+        saved.isEmpty()
+            ? Optional.empty()
+            : new SavedHardware(context, draft, volume).restore(current, saved.get());
+    PlanBuilder job =
+        new PlanBuilder(
+            restored
+                .map(vm -> VmTarget.of(vm, Optional.empty()))
+                .orElse(VmTarget.of(current.name())));
+    restored.ifPresent(_ -> job.on(context.online(volume.nodes()), JobAction.VALIDATE_VM));
+    overwrite(job, check, write);
+    // The VM may start immediately after the end of the overwrite.
+    restored.ifPresent(_ -> job.byLeader(JobAction.RECORD_VM));
+    job.add(byLeader(JobAction.END_OVERWRITE));
+    return restarts(context, current.name()) ? job.byLeader(JobAction.WAIT_UNTIL_VM_STARTED) : job;
+  }
+
+  public PlanBuilder ofFileSystem(JobContext context, JobAction check, JobAction write) {
+    PlanBuilder job =
+        overwrite(new PlanBuilder(volume.name()), check, write).byLeader(JobAction.END_OVERWRITE);
+    return restarts(context, volume.mountResource())
+        ? job.byLeader(JobAction.WAIT_UNTIL_STARTED)
+        : job;
+  }
+
+  /** A damaged source must be found before the first write. */
+  private PlanBuilder overwrite(PlanBuilder job, JobAction check, JobAction write) {
+    return job.add(new JobStep(check, volume.name(), List.of(writer)))
+        .add(byLeader(JobAction.STOP_USER))
+        .add(byLeader(JobAction.BEGIN_OVERWRITE))
+        .undoneBy(List.of())
+        .add(new JobStep(write, volume.name(), List.of(writer)));
+  }
+
+  /** True if the VM is running, or would run if its volume were not half written. */
+  private boolean restarts(JobContext context, ResourceId vm) {
+    return !context.isStopRequested(vm)
+        && (context.states(vm).contains(State.STARTED)
+            || (volume.halfWritten().isPresent() && !VmRequests.isStoppedByOption(context, vm)));
+  }
+
+  private JobStep byLeader(JobAction action) {
+    return new JobStep(action, volume.name(), List.of());
+  }
+}

@@ -1,0 +1,124 @@
+package ha.vm.snapshot;
+
+import ha.api.StatusProblem;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.ledger.ClusterRecord;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import ha.model.plan.Problem.Severity;
+import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeSnapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Problems of snapshots and of half-written volumes, for the status. */
+public interface SnapshotProblems {
+  static List<StatusProblem> of(ClusterRecord record, Instant now) {
+    List<StatusProblem> problems = new ArrayList<>();
+    for (ManagedVolume volume : record.volumes()) {
+      ResourceId user =
+          record.vms().stream()
+              .filter(vm -> vm.volumeId().equals(volume.id()))
+              .map(VmRecord::name)
+              .findFirst()
+              .orElse(volume.name());
+      if (volume.halfWritten().isPresent() && record.activeJob(volume.name()).isEmpty()) {
+        problems.add(
+            problem(Severity.ERROR, user, new VolumeHalfWritten(user, volume.halfWritten().get())));
+      }
+      for (VolumeSnapshot snapshot : volume.snapshots()) {
+        List<NodeName> holders = snapshot.spec().nodes();
+        if (holders.size() < volume.nodes().size()) {
+          problems.add(
+              problem(Severity.WARNING, user, new SnapshotLost(user, snapshot.name(), holders)));
+        }
+        if (!holders.isEmpty() && snapshot.created().plus(VolumeSnapshot.MAX_AGE).isBefore(now)) {
+          problems.add(problem(Severity.WARNING, user, new SnapshotOld(user, snapshot.name())));
+        }
+      }
+    }
+    return problems;
+  }
+
+  private static StatusProblem problem(Severity severity, ResourceId resource, ProblemKind kind) {
+    return StatusProblem.of(severity, Optional.of(resource), Optional.empty(), kind);
+  }
+
+  record VolumeHalfWritten(ResourceId resource, String job) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the disks of " + resource + " are half written, because '" + job + "' did not finish";
+    }
+
+    @Override
+    public String next() {
+      return "the cluster does not start anything that uses them";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.advice("repeat that command, or roll back to another snapshot, or restore a backup"));
+    }
+  }
+
+  /** {@code holders} are the nodes that still have a valid copy. */
+  record SnapshotLost(ResourceId vm, String snapshot, List<NodeName> holders)
+      implements ProblemKind {
+    @Override
+    public String text() {
+      return "the snapshot '%s' of %s %s"
+          .formatted(
+              snapshot,
+              vm,
+              holders.isEmpty()
+                  ? "is no longer valid"
+                  : "is valid only on " + Phrases.all(holders));
+    }
+
+    @Override
+    public String next() {
+      return "the VM and its disks are not affected";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.advice("check the free space with vgs on both nodes"),
+          Fix.hactl("vm", "snapshot", "remove", vm, snapshot).after("if you do not need it, run"));
+    }
+
+    @Override
+    public String subject() {
+      return snapshot;
+    }
+  }
+
+  record SnapshotOld(ResourceId vm, String snapshot) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the snapshot '%s' of %s is older than %d days"
+          .formatted(snapshot, vm, VolumeSnapshot.MAX_AGE.toDays());
+    }
+
+    @Override
+    public String next() {
+      return "it slows down the VM's writes, and keeps growing";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("vm", "snapshot", "remove", vm, snapshot));
+    }
+
+    @Override
+    public String subject() {
+      return snapshot;
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package ha.vm.snapshot;
+
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.api.Replica;
+import ha.api.ResourceStatus.State;
+import ha.api.job.HostInventory.VolumeGroup;
+import ha.api.job.VolumeError;
+import ha.jobs.JobContext;
+import ha.model.NodeName;
+import ha.model.Sha256;
+import ha.model.Sizes;
+import ha.model.job.JobAction;
+import ha.model.job.JobStep;
+import ha.model.ledger.DiskOverlay;
+import ha.model.message.Fix;
+import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.SnapshotSpec;
+import ha.storage.plan.KnownVolumes;
+import ha.storage.plan.Preflight;
+import ha.storage.plan.SpaceAllocator;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The steps that take and delete a snapshot of a volume. The plan must list the volume, and its
+ * {@code JobDetail} must return {@code spec}.
+ *
+ * @param replicas the Primary, and both nodes if a Secondary stores the snapshot
+ */
+public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
+  /** On the Secondary. The Primary is used if the Secondary is not up to date or has no space. */
+  public static SnapshotSteps temporary(Preflight preflight, ManagedVolume volume) throws Refusal {
+    List<NodeName> current = currentReplicas(preflight, volume);
+    NodeName node = current.getFirst();
+    if (shortage(preflight, volume, node).isPresent()
+        && shortage(preflight, volume, current.getLast()).isEmpty()) {
+      node = current.getLast();
+    }
+    return of(preflight, volume, Optional.empty(), List.of(node), current);
+  }
+
+  /** On every replica that is up to date. */
+  static SnapshotSteps named(Preflight preflight, ManagedVolume volume, String name)
+      throws Refusal {
+    List<NodeName> current = currentReplicas(preflight, volume);
+    return of(preflight, volume, Optional.of(name), current, current);
+  }
+
+  private static SnapshotSteps of(
+      Preflight preflight,
+      ManagedVolume volume,
+      Optional<String> name,
+      List<NodeName> nodes,
+      List<NodeName> current)
+      throws Refusal {
+    JobContext context = preflight.context();
+    // A Secondary has every write only for as long as the Primary is connected to it (S15).
+    List<NodeName> replicas =
+        current.stream().allMatch(node -> isPrimary(context, volume, node))
+            ? current
+            : volume.nodes();
+    for (NodeName node : replicas) {
+      preflight.host(node);
+    }
+    for (NodeName node : nodes) {
+      Optional<Refusal> full = shortage(preflight, volume, node);
+      if (full.isPresent()) {
+        throw full.get();
+      }
+    }
+    Optional<VmRecord> vm = KnownVolumes.vmOn(volume, context);
+    for (DiskOverlay overlay :
+        vm.map(one -> DiskOverlay.of(context.record(), one.name())).orElse(List.of())) {
+      if (overlay.uuid().equals(vm.orElseThrow().uuid())) {
+        throw Preflight.notReady(
+            "a snapshot would be outdated, because " + overlay.text(),
+            Fix.advice(
+                "see \"Merge an external snapshot\" in docs/guides/vms/migrate-and-stop.md"));
+      }
+    }
+    String id = Sha256.hex(volume.id() + " " + context.at()).substring(0, 12);
+    return new SnapshotSteps(
+        new SnapshotSpec(id, name, volume.name(), nodes.stream().sorted().toList(), vm),
+        replicas.stream().sorted().toList());
+  }
+
+  /** The node that stores a temporary snapshot. */
+  public NodeName node() {
+    return spec.nodes().getFirst();
+  }
+
+  /** The VM cannot migrate during these steps, and can afterward. */
+  public List<JobStep> take() {
+    List<JobStep> steps = new ArrayList<>();
+    spec.vm().ifPresent(vm -> steps.add(new JobStep(JobAction.LOCK_VM, vm.name(), List.of())));
+    steps.add(new JobStep(JobAction.FREEZE_GUEST, spec.volume(), replicas));
+    steps.add(new JobStep(JobAction.CREATE_SNAPSHOT, spec.volume(), spec.nodes()));
+    steps.add(new JobStep(JobAction.THAW_GUEST, spec.volume(), replicas));
+    spec.vm().ifPresent(vm -> steps.add(new JobStep(JobAction.UNLOCK_VM, vm.name(), List.of())));
+    return steps;
+  }
+
+  public JobStep delete() {
+    return new JobStep(JobAction.DELETE_SNAPSHOT, spec.volume(), spec.nodes());
+  }
+
+  /** Undoes any part of {@link #take}. */
+  public List<JobStep> rollback() {
+    return List.of(new JobStep(JobAction.CANCEL_FREEZE, spec.volume(), replicas), delete());
+  }
+
+  /** The replicas that have every write, the Secondary first. */
+  private static List<NodeName> currentReplicas(Preflight preflight, ManagedVolume volume)
+      throws Refusal {
+    JobContext context = preflight.context();
+
+    if (volume.halfWritten().isPresent()) {
+      throw Preflight.notReady(
+          "the volume '%s' is half written, because '%s' has not finished"
+              .formatted(volume.name(), volume.halfWritten().get()),
+          Fix.advice("repeat the rollback or the restore"));
+    }
+    List<NodeName> nodes =
+        volume.nodes().stream()
+            .filter(node -> isCurrent(context, volume, node))
+            .sorted(Comparator.comparing(node -> isPrimary(context, volume, node)))
+            .toList();
+    if (nodes.isEmpty()) {
+      throw Preflight.notReady(
+          "no running replica of '" + volume.name() + "' is known to be up to date",
+          Fix.hactl("volume", "show", volume.name()));
+    }
+    return nodes;
+  }
+
+  private static boolean isCurrent(JobContext context, ManagedVolume volume, NodeName node) {
+    Replica replica = context.replica(volume.name(), node).orElse(null);
+    return replica != null
+        && replica.isUpToDate()
+        && (isPrimary(context, volume, node)
+            || (!context.isMarked(volume.name(), node)
+                && context.members().containsAll(volume.nodes())
+                && replica.peers().stream().anyMatch(Replica.Peer::isConnected)));
+  }
+
+  private static boolean isPrimary(JobContext context, ManagedVolume volume, NodeName node) {
+    return context.state().apply(volume.name(), node) == State.PROMOTED;
+  }
+
+  private static Optional<Refusal> shortage(
+      Preflight preflight, ManagedVolume volume, NodeName node) throws Refusal {
+    Map<String, Long> needed = new TreeMap<>();
+    for (ManagedVolume disk : volume.disks()) {
+      String name = disk.on(node).orElseThrow().volumeGroup();
+      Optional<VolumeGroup> group = preflight.host(node).volumeGroup(name);
+      long extent = group.map(VolumeGroup::extentBytes).orElse(SpaceAllocator.DEFAULT_EXTENT);
+      long bytes = Math.ceilDiv(SnapshotSpec.reserveBytes(disk.backingBytes()), extent) * extent;
+      needed.merge(name, bytes, Long::sum);
+    }
+    for (Map.Entry<String, Long> group : needed.entrySet()) {
+      long free =
+          preflight.host(node).volumeGroup(group.getKey()).map(VolumeGroup::freeBytes).orElse(0L);
+      if (free < group.getValue()) {
+        return Optional.of(
+            new Refusal(
+                Kind.REFUSED,
+                VolumeError.VOLUME_GROUP_FULL,
+                "the volume group '%s' on %s has %s free, but a snapshot of '%s' needs %s"
+                    .formatted(
+                        group.getKey(),
+                        node,
+                        Sizes.rounded(free),
+                        volume.name(),
+                        Sizes.rounded(group.getValue())),
+                Fix.advice("remove a snapshot or an unused volume"),
+                Fix.run("vgextend", group.getKey(), "/dev/DISK").after("add a disk on " + node)));
+      }
+    }
+    return Optional.empty();
+  }
+}

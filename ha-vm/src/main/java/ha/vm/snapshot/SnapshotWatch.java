@@ -1,0 +1,131 @@
+package ha.vm.snapshot;
+
+import ha.api.job.VolumeRequest.ReportLostSnapshot;
+import ha.host.schedule.CoreSnapshot;
+import ha.host.schedule.DaemonTasks;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler.Urgency;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.ledger.ClusterRecord;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides when the {@link SnapshotKeeper} runs. A node without snapshots starts no programs. */
+public final class SnapshotWatch {
+  private static final Logger LOG = LoggerFactory.getLogger("had");
+  private static final Duration INTERVAL = Duration.ofSeconds(2);
+  private static final Duration FAILURE_INTERVAL = Duration.ofMinutes(1);
+
+  private final NodeName self;
+  private final SnapshotKeeper keeper;
+  private final DaemonTasks tasks;
+
+  // A hanging LVM command must not delay a thaw, so each has its own task.
+  private final RepeatedCheck guests;
+  private final RepeatedCheck snapshots;
+  private final AtomicBoolean recovered = new AtomicBoolean();
+  private volatile boolean jobActive;
+  private volatile Set<String> wanted = Set.of();
+
+  public SnapshotWatch(
+      NodeName self, SnapshotKeeper keeper, DaemonTasks tasks, Consumer<ReportLostSnapshot> lost) {
+    this.self = self;
+    this.keeper = keeper;
+    this.tasks = tasks;
+    guests = new RepeatedCheck("snapshot-guests", () -> checkGuests() || jobActive);
+    snapshots =
+        new RepeatedCheck(
+            "snapshots", () -> keeper.check(this::trusted, lost) || !wanted.isEmpty());
+    tasks.onChange(this::changed);
+  }
+
+  /** True if the node may act, and its cluster state lists every snapshot that it must keep. */
+  public static boolean mayDelete(CoreSnapshot state, NodeName self) {
+    return !state.record().volumes().isEmpty()
+        && state.recent()
+        && state.definitions().isPresent()
+        && !state.inMaintenance(self);
+  }
+
+  private Optional<ClusterRecord> trusted() {
+    return tasks.current().filter(state -> mayDelete(state, self)).map(CoreSnapshot::record);
+  }
+
+  private void changed(CoreSnapshot before, CoreSnapshot after) {
+    ClusterRecord record = after.record();
+    Set<String> earlier = wanted;
+    if (!record.position().equals(before.record().position())) {
+      wanted = SnapshotKeeper.wanted(record, self);
+      jobActive =
+          record.jobs().stream()
+              .anyMatch(job -> job.state().isActive() && job.plan().snapshot().isPresent());
+    }
+    // Only a daemon that has started completely may undo the work of its predecessor.
+    if (jobActive || !recovered.get()) {
+      guests.request();
+    }
+    if ((!wanted.equals(earlier) || (mayDelete(after, self) && !mayDelete(before, self)))
+        && record.volumes().stream().anyMatch(volume -> volume.on(self).isPresent())) {
+      snapshots.request();
+    }
+  }
+
+  /** The node may keep its VMs while no daemon runs. */
+  public void stop() {
+    try {
+      keeper.releaseGuests();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean checkGuests() throws IOException, InterruptedException {
+    if (!recovered.getAndSet(true)) {
+      keeper.recover();
+    }
+    return keeper.releaseOverdueGuests();
+  }
+
+  /** Runs on request, and then again for as long as it returns true or fails. */
+  private final class RepeatedCheck {
+    private final Callable<Boolean> check;
+    private final PeriodicTask task;
+    private volatile MonoTime notBefore = tasks.now();
+    private int failures;
+
+    RepeatedCheck(String name, Callable<Boolean> check) {
+      this.check = check;
+      this.task = tasks.onRequest(name, Urgency.URGENT, this::run);
+    }
+
+    void request() {
+      task.runAfter(notBefore.since(tasks.now()));
+    }
+
+    private void run() {
+      notBefore = tasks.now().plus(INTERVAL);
+      try {
+        if (check.call()) {
+          request();
+        }
+        failures = 0;
+      } catch (Exception e) {
+        if (failures == 0) {
+          LOG.warn("cannot check the snapshots: {}", e.toString());
+        }
+        if (++failures > 5) {
+          notBefore = tasks.now().plus(FAILURE_INTERVAL);
+        }
+        request();
+      }
+    }
+  }
+}
