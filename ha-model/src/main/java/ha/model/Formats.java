@@ -5,8 +5,7 @@ public final class Formats {
   /** From this format on, a leader may withdraw a command that it has sent. */
   public static final int WITHDRAWN_ORDERS = 2;
 
-  /** From this format on, the configuration may contain access control rules. */
-  public static final int ACCESS = 3;
+  
 
   /** A large cluster uses heartbeat hubs if all its daemons support this format. */
   public static final int HUBS = 4;
@@ -20,8 +19,7 @@ public final class Formats {
    */
   public static final int SILENCES = 4;
 
-  /** From this format on, the configuration may contain alert recipients. */
-  public static final int ALERTS = 4;
+  
 
   /** From this format on, each node must authenticate with its own key. */
   public static final int NODE_KEYS = 4;
@@ -38,8 +36,7 @@ public final class Formats {
   /** From this format on, the cluster records whether a fence device belongs to its node. */
   public static final int DEVICE_IDENTITY = 5;
 
-  /** From this format on, a webhook may have a format, a template and headers. */
-  public static final int WEBHOOK_FORMATS = 5;
+  
 
   /**
    * From this format on, the configuration may use newer key names. It may also set a short failure

@@ -366,7 +366,7 @@ final class ApiHandlerTest extends HandlerScene {
     String yaml = YAML + "alerts: {team: {mail: root}}\n";
     String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
 
-    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Formats.ALERTS - 1))).message())
+    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(3))).message())
         .contains("'alerts' is not supported until every node runs a newer version");
     assertThat(call(Endpoints.APPLY, "", body, leading()).getFirst())
         .isInstanceOf(ApiEffect.Commit.class);

@@ -6,7 +6,6 @@ import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.daemon.call.ApiEffect;
-import ha.model.Formats;
 import ha.model.json.Json;
 import ha.model.message.Code;
 import java.util.List;
@@ -40,16 +39,16 @@ class WebhookKeysTest extends HandlerScene {
   @Test
   void theyAreRefusedUntilAllDaemonsKnowThem() {
     for (String keys : List.of("format: json", "template: '{}'", "headers: {A: b}")) {
-      assertThat(error(apply(keys, Formats.WEBHOOK_FORMATS - 1)).message())
-          .contains("of a webhook is not supported until every node runs a newer version");
+      assertThat(error(apply(keys, 4)).message())
+          .contains("'" + keys.substring(0, keys.indexOf(':')) + "' is not supported until every node runs a newer version");
     }
-    assertThat(apply("format: slack", Formats.WEBHOOK_FORMATS).getFirst())
+    assertThat(apply("format: slack", 5).getFirst())
         .isInstanceOf(ApiEffect.Commit.class);
   }
 
   @Test
   void aPlainWebhookIsAcceptedDuringAnUpgrade() {
-    assertThat(apply("token-file: a", Formats.ALERTS).getFirst())
+    assertThat(apply("token-file: a", 4).getFirst())
         .isInstanceOf(ApiEffect.Commit.class);
   }
 }

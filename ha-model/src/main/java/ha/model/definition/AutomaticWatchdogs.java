@@ -12,9 +12,7 @@ public final class AutomaticWatchdogs {
 
   private AutomaticWatchdogs() {}
 
-  public static boolean areSetIn(Definitions definitions) {
-    return definitions.fenceDevices().values().stream().anyMatch(d -> timeout(d).isPresent());
-  }
+
 
   /** The timeout in whole seconds; empty unless one of the node's fencing levels sets it. */
   public static Optional<Duration> timeout(Definitions definitions, NodeName name) {

@@ -2,7 +2,6 @@ package ha.model.definition;
 
 import ha.model.definition.OptionNames.Cluster;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The cluster options for the transfer of a libvirt VM's memory. They are not resource parameters,
@@ -25,9 +24,5 @@ public record MigrationSettings(Optional<String> privateNetwork, Optional<Intege
     return AttributeSet.withoutRule(definitions.clusterOptions(), name);
   }
 
-  /** True if the configuration has one of the options, which older daemons cannot read. */
-  public static boolean areSetIn(Definitions definitions) {
-    return Stream.of(Cluster.PRIVATE_MIGRATION_NETWORK, Cluster.MIGRATION_BANDWIDTH)
-        .anyMatch(option -> definitions.clusterOption(option).isPresent());
-  }
+  
 }

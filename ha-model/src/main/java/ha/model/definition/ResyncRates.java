@@ -16,13 +16,7 @@ public record ResyncRates(int minimum, int maximum) {
     return read(definitions::clusterOptionWithoutRule);
   }
 
-  /** True if the configuration has one of the options, which older daemons cannot read. */
-  public static boolean areSetIn(Definitions definitions) {
-    return definitions.clusterOptions().stream()
-        .anyMatch(set ->
-            set.values().containsKey(Cluster.RESYNC_MIN_RATE)
-                || set.values().containsKey(Cluster.RESYNC_MAX_RATE));
-  }
+  
 
   private static ResyncRates read(UnaryOperator<String> option) {
     int maximum = Integer.parseInt(option.apply(Cluster.RESYNC_MAX_RATE));

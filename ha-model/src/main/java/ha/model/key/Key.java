@@ -12,6 +12,7 @@ import java.util.function.Function;
  * @param standard the default; in parentheses if there is none or it is computed
  * @param meaning the description for the reference
  * @param example a valid value, or empty
+ * @param since the cluster format that introduced it, or 0
  */
 public record Key(
     String name,
@@ -20,7 +21,7 @@ public record Key(
     Kind kind,
     String standard,
     String meaning,
-    String example) {
+    String example, int since) {
   private static final String REQUIRED = "required";
   private static final String REQUIRED_UNLESS = "(required unless ";
 

@@ -41,7 +41,7 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
   /**
    * Reads tables. {@code == NAME | EXAMPLE} starts a table. Each key has a line {@code NAME | KIND
    * | DEFAULT | MEANING | EXAMPLE}, in which the example is optional. A renamed key has {@code NAME
-   * (was RELEASED-NAME)} in the first column.
+   * (was RELEASED-NAME)} in the first column, which ends with {@code since FORMAT} if older daemons cannot read the key.
    *
    * @param beside a class of the package that the file belongs to
    */
@@ -66,7 +66,8 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
   }
 
   private static Key key(List<String> row) {
-    List<String> names = split(row.getFirst(), " (was ");
+    List<String> dated = split(row.getFirst(), " since ");
+List<String> names = split(dated.getFirst(), " (was ");
     return new Key(
         names.getFirst(),
         names.getLast().replace(")", ""),
@@ -74,7 +75,7 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
         Kind.parse(row.get(1)),
         row.get(2),
         row.get(3),
-        row.size() == 4 ? "" : row.get(4));
+        row.size() == 4 ? "" : row.get(4), dated.size() == 1 ? 0 : Integer.parseInt(dated.getLast()));
   }
 
   /** Without regular expressions, which would delay the start of every command. */

@@ -1,4 +1,6 @@
 package ha.daemon.api.config;
+import ha.membership.agreement.Build;
+import ha.model.key.Key;
 
 import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
@@ -19,20 +21,11 @@ import ha.daemon.controller.plan.Decider;
 import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.definition.AlertDefinition;
-import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.Definitions;
-import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
-import ha.model.definition.HangingDiskTimeout;
 import ha.model.definition.MigrationSettings;
-import ha.model.definition.NfsShare;
 import ha.model.definition.NodeDefinition;
-import ha.model.definition.RestartGraceSettings;
-import ha.model.definition.ResyncRates;
 import ha.model.definition.SourcePosition;
-import ha.model.definition.TakeoverWindow;
-import ha.model.definition.UplinkSettings;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Removal;
@@ -45,7 +38,6 @@ import ha.model.yaml.syntax.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -85,7 +77,7 @@ public final class ApplyHandler {
     }
     if (read.definitions().isPresent()) {
       Definitions next = read.definitions().get();
-      requireHarmless(s, next);
+      requireHarmless(s, request.yaml(), next);
       s.definitions().ifPresent(now -> findings.addAll(LinkChanges.needingRestart(now, next)));
       unencryptedMigration(s, next).ifPresent(findings::add);
     }
@@ -186,7 +178,7 @@ public final class ApplyHandler {
               + read.error().map(Finding::message).orElse(""),
           Fix.hactl("config", "edit"));
     }
-    requireHarmless(s, read.definitions().get());
+    requireHarmless(s, yaml, read.definitions().get());
     return entries(yaml, read.definitions().get(), author, reason, s);
   }
 
@@ -286,98 +278,21 @@ public final class ApplyHandler {
     }
   }
 
-  private static void requireFencingFormat(ApiView s, Definitions next) throws Refusal {
-    requireFormat(Formats.SINGLE_FAILURES, AutomaticWatchdogs.areSetIn(next), "'auto-timeout'", s);
-    requireFormat(
-        Formats.LAST_SERVER,
-        next.fenceDevices().values().stream()
-            .filter(device -> device.has(DeviceTrait.MESSAGE_DISK))
-            .flatMap(device -> device.parameters().keySet().stream())
-            .anyMatch(Set.of(NfsShare.PARAMETER, AutomaticWatchdogs.PARAMETER)::contains),
-        "a fence disk with 'nfs' or 'auto-timeout'",
-        s);
-    requireFormat(
-        Formats.LAST_SERVER,
-        next.clusterOption(HangingDiskTimeout.KEY).isPresent(),
-        "'" + HangingDiskTimeout.KEY + "'",
-        s);
-    long linkCounts =
-        next.nodes().values().stream()
-            .filter(NodeDefinition::hasLinks)
-            .map(node -> node.links().size())
-            .distinct()
-            .count();
-    requireFormat(
-        Formats.SINGLE_FAILURES,
-        linkCounts > 1 && !next.witnesses().isEmpty(),
-        "a witness with fewer links than the servers",
-        s);
-  }
 
-  /** Refuses keys that an older daemon of the cluster could not read. */
-  private static void requireKnownKeys(ApiView s, Definitions next) throws Refusal {
-    requireFormat(Formats.ACCESS, !next.access().isEmpty(), "'access'", s);
-    requireFormat(
-        Formats.SILENCES,
-        next.cluster().range().written(),
-        "a minimum or maximum for 'detection'",
-        s);
-    requireFormat(
-        Formats.REDFISH,
-        next.fenceDevices().values().stream().anyMatch(FenceDeviceDefinition::isRedfish),
-        "the fence agent 'redfish'",
-        s);
-    requireFormat(
-        Formats.REPLICA_SAFETY,
-        ResyncRates.areSetIn(next),
-        "'resync-min-rate' or 'resync-max-rate'",
-        s);
-    requireFormat(Formats.TYPED_VMS, !next.vms().isEmpty(), "'vms'", s);
-    for (String key : VmEdits.newParametersIn(next)) {
-      requireFormat(Formats.TYPED_VMS, true, "the parameter '" + key + "'", s);
-    }
-    String grace = RestartGraceSettings.OPTION;
-    requireFormat(
-        Formats.SINGLE_FAILURES, next.clusterOption(grace).isPresent(), "'" + grace + "'", s);
-    requireFormat(
-        Formats.SINGLE_FAILURES,
-        UplinkSettings.areSetIn(next),
-        "'uplink-failover' or 'uplink-delay'",
-        s);
-    requireFormat(
-        Formats.SINGLE_FAILURES,
-        next.vms().values().stream().anyMatch(vm -> vm.values().containsKey(VmSpec.FREEZE)),
-        "'freeze'",
-        s);
-    requireFormat(
-        Formats.SINGLE_FAILURES,
-        next.vms().values().stream().anyMatch(VmSpec::usesLibraryOrOva),
-        "an image from the library or from an OVA",
-        s);
-    requireFormat(
-        Formats.SINGLE_FAILURES,
-        MigrationSettings.areSetIn(next),
-        "'private-migration-network' or 'migration-bandwidth'",
-        s);
-    requireFencingFormat(s, next);
-    requireFormat(Formats.SINGLE_FAILURES, next.backup().isPresent(), "'backup'", s);
-    requireFormat(
-        Formats.SINGLE_FAILURES,
-        next.clusterOption(TakeoverWindow.KEY).isPresent(),
-        "'" + TakeoverWindow.KEY + "'",
-        s);
-    requireFormat(Formats.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
-    requireFormat(
-        Formats.WEBHOOK_FORMATS,
-        next.alerts().values().stream()
-            .anyMatch(a -> a.channel() instanceof AlertDefinition.ByWebhook w && w.isCustomized()),
-        "'format', 'template' or 'headers' of a webhook",
-        s);
-  }
+
+  /** Refuses keys and values that an older daemon of the cluster could not read. */
+private static void requireReadable(ApiView s, String yaml, Definitions next) throws Refusal {
+Optional<Key> key = s.format() < Build.NEWEST ? YamlReader.keyNewerThan(s.format(), yaml) : Optional.empty();
+if (key.isPresent()) { requireFormat(key.get().since(), true, "'" + key.get().name() + "'", s); }
+requireFormat(Formats.SILENCES, next.cluster().range().written(), "a minimum or maximum for 'detection'", s);
+requireFormat(Formats.REDFISH, next.fenceDevices().values().stream().anyMatch(FenceDeviceDefinition::isRedfish), "the fence agent 'redfish'", s);
+requireFormat(Formats.SINGLE_FAILURES, next.vms().values().stream().anyMatch(VmSpec::usesLibraryOrOva), "an image from the library or from an OVA", s);
+long linkCounts = next.nodes().values().stream().filter(NodeDefinition::hasLinks).map(node -> node.links().size()).distinct().count();
+requireFormat(Formats.SINGLE_FAILURES, linkCounts > 1 && !next.witnesses().isEmpty(), "a witness with fewer links than the servers", s); }
 
   /** Refuses a configuration that is valid in itself but unsafe for the running cluster. */
-  private static void requireHarmless(ApiView s, Definitions next) throws Refusal {
-    requireKnownKeys(s, next);
+  private static void requireHarmless(ApiView s, String yaml, Definitions next) throws Refusal {
+    requireReadable(s, yaml, next);
     if (s.definitions().isEmpty()) {
       return;
     }

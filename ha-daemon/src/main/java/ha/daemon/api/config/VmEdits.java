@@ -11,8 +11,6 @@ import ha.host.domain.TypedVms;
 import ha.jobs.JobLocks;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
-import ha.model.definition.ResourceDefinition;
-import ha.model.snapshot.GuestDigest;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.vm.InvalidVmException;
@@ -83,19 +81,7 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
     return new VmEdits(previews, omitted, risks);
   }
 
-  /** The parameters of VMs that the agents do not know before format 7. */
-  static Set<String> newParametersIn(Definitions next) {
-    Set<String> keys = new TreeSet<>();
-    for (ResourceDefinition resource : next.resources().values()) {
-      resource.withParameters((primitive, sets) -> {
-        if (GuestDigest.appliesTo(primitive.agent())) {
-          sets.forEach(set -> keys.addAll(set.values().keySet()));
-        }
-      });
-    }
-    keys.retainAll(Set.of("on-poweroff", "start-wait", "start-wait-for"));
-    return keys;
-  }
+  
 
   /** Adds the effects of jobs, which the scheduler's plan does not contain. */
   PlanSummary addedTo(PlanSummary plan, Definitions next, ApiView view) {

@@ -11,10 +11,11 @@ import java.util.List;
 final class Aliases {
   private Aliases() {}
 
-  /** Reports keys that are given under both names, and notes each use of a new name. */
+  /** Reports keys that are given under both names, and notes each use of a new name or key. */
   static void check(List<Yaml.Entry> entries, Keys keys, Findings findings) {
     for (Yaml.Entry entry : entries) {
       Key key = keys.byName().get(entry.key());
+if (key != null && key.since() > 0) { findings.uses(key); }
       if (key == null || !key.isRenamed()) {
         continue;
       }

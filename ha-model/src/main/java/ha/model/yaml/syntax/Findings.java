@@ -1,4 +1,6 @@
 package ha.model.yaml.syntax;
+import java.util.Optional;
+import ha.model.key.Key;
 
 import ha.model.definition.SourcePosition;
 import ha.model.yaml.syntax.Finding.Severity;
@@ -21,6 +23,7 @@ public final class Findings {
   private final Set<Finding> all = new LinkedHashSet<>();
   private final Map<SourcePosition, ConfusableCharacter> suspects = new LinkedHashMap<>();
   private final Set<Finding> beforeUpgrade = new TreeSet<>();
+private final List<Key> datedKeys = new ArrayList<>();
   private boolean mild;
 
   /** Records a lookalike. It replaces an error at this position, or else becomes a warning. */
@@ -72,6 +75,10 @@ public final class Findings {
               workaround + ", or finish the upgrade first"));
     }
   }
+
+public void uses(Key key) { datedKeys.add(key); }
+
+public Optional<Key> keyNewerThan(int format) { return datedKeys.stream().filter(key -> key.since() > format).findFirst(); }
 
   /** The errors that {@link #needsUpgrade} has recorded, sorted by source position. */
   public List<Finding> errorsBeforeUpgrade() {
