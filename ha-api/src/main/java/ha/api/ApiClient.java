@@ -66,7 +66,6 @@ public final class ApiClient {
       if (!ApiSocket.peerIsTrusted(channel)) {
         throw new Refusal(
             ApiError.of(
-                    Kind.DENIED,
                     RequestError.SOCKET_UNTRUSTED,
                     "the process that listens on the socket runs as user '"
                         + ApiSocket.peer(channel).user().getName()
@@ -118,7 +117,6 @@ public final class ApiClient {
     if (length > ApiSocket.LONGEST_PATH) {
       throw new Refusal(
           ApiError.of(
-                  Kind.USAGE,
                   RequestError.SOCKET_PATH_TOO_LONG,
                   "the socket path is " + length + " bytes long",
                   Fix.advice("use a shorter path"))
@@ -137,7 +135,6 @@ public final class ApiClient {
   private ApiError notConnected(IOException e) {
     if (e instanceof AccessDeniedException || String.valueOf(e.getMessage()).contains("denied")) {
       return ApiError.of(
-              Kind.DENIED,
               RequestError.PERMISSION_DENIED,
               "you do not have permission to connect to the daemon",
               Fix.advice("run the command as root"),
@@ -146,7 +143,6 @@ public final class ApiClient {
     }
     if (socket.equals(ApiSocket.DEFAULT) && Files.notExists(Path.of(NodeConfig.USUAL_FILE))) {
       return ApiError.of(
-          Kind.UNREACHABLE,
           RequestError.NOT_IN_CLUSTER,
           "this server is not in a cluster yet",
           Fix.hactl("init").after("to create a cluster"),
@@ -158,7 +154,6 @@ public final class ApiClient {
             : "the daemon is not running";
     String cause = state + ExitReasonFile.read(socket).map(why -> ": " + why).orElse("");
     return ApiError.of(
-            Kind.UNREACHABLE,
             RequestError.DAEMON_NOT_RUNNING,
             cause,
             Fix.run("systemctl", "start", "had"),
@@ -193,7 +188,6 @@ public final class ApiClient {
 
   private ApiError broken(String how) {
     return ApiError.of(
-            Kind.UNREACHABLE,
             RequestError.DAEMON_CONNECTION_FAILED,
             "communication with the daemon failed: " + how,
             readLog()

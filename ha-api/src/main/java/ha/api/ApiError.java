@@ -78,6 +78,10 @@ public record ApiError(
     return new ApiError(kind, message, "", "", Fix.text(all), Optional.of(code.code()), all);
   }
 
+  public static ApiError of(RefusalCode code, String message, Fix... fixes) {
+    return of(code.kind(), code, message, fixes);
+  }
+
   /** Returns a copy with the error's location and the expected value. Either may be empty. */
   public ApiError at(String place, String valid) {
     return new ApiError(kind, message, place, valid, remedy, code, fixes);

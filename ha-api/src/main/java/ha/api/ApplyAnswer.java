@@ -35,16 +35,6 @@ public record ApplyAnswer(
     }
   }
 
-  public ApplyAnswer(
-      long base,
-      List<Finding> findings,
-      String diff,
-      PlanSummary plan,
-      Optional<Long> revision,
-      Optional<String> cursor) {
-    this(base, findings, diff, plan, revision, cursor, List.of(), List.of());
-  }
-
   public ApplyAnswer {
     findings = List.copyOf(findings);
     vms = List.copyOf(vms);

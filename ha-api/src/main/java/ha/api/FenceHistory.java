@@ -35,32 +35,7 @@ public record FenceHistory(List<FenceRecord> fencings) {
       String reason,
       String detail,
       int attempts,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> outcomeUnknown) {
-    public FenceRecord(
-        NodeName node,
-        Incarnation incarnation,
-        Instant ordered,
-        Optional<Instant> ended,
-        Outcome outcome,
-        String by,
-        String author,
-        String reason,
-        String detail,
-        int attempts) {
-      this(
-          node,
-          incarnation,
-          ordered,
-          ended,
-          outcome,
-          by,
-          author,
-          reason,
-          detail,
-          attempts,
-          Optional.empty());
-    }
-  }
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> outcomeUnknown) {}
 
   /** The state of a fence. */
   public enum Outcome {

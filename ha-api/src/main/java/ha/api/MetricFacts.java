@@ -65,44 +65,6 @@ public record MetricFacts(
     availability = List.copyOf(availability);
   }
 
-  /** The facts of a cluster that has recorded no service. */
-  public MetricFacts(
-      NodeName node,
-      Instant at,
-      String cluster,
-      QuorumStatus quorum,
-      SortedMap<NodeName, Integer> votes,
-      List<String> addresses,
-      SortedMap<NodeName, List<LinkStatus>> links,
-      boolean fencing,
-      SortedMap<NodeName, SortedMap<String, String>> attributes,
-      SortedMap<ResourceId, Score> thresholds,
-      List<NodePreference> preferences,
-      List<FenceChecks> fenceChecks,
-      SortedMap<DeviceId, String> fenceDisks,
-      List<RunTime> runTimes,
-      Counts counts,
-      SortedMap<String, List<NodeName>> alerts) {
-    this(
-        node,
-        at,
-        cluster,
-        quorum,
-        votes,
-        addresses,
-        links,
-        fencing,
-        attributes,
-        thresholds,
-        preferences,
-        fenceChecks,
-        fenceDisks,
-        runTimes,
-        counts,
-        alerts,
-        List.of());
-  }
-
   /**
    * A location constraint.
    *

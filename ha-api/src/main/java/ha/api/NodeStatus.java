@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * One node.
@@ -52,40 +51,6 @@ public record NodeStatus(
     keeps = List.copyOf(keeps);
     fenceDevices = List.copyOf(fenceDevices);
     attributes = FixedMap.copyOf(attributes);
-  }
-
-  /** A status without the fields that older daemons do not report. */
-  public NodeStatus(
-      NodeName name,
-      Standing standing,
-      Optional<Instant> since,
-      Incarnation incarnation,
-      String detail,
-      boolean standby,
-      boolean maintenance,
-      List<LinkStatus> links,
-      List<FenceDeviceStatus> fenceDevices,
-      Optional<Pending> pending,
-      List<ResourceId> keeps,
-      Optional<String> version,
-      Optional<String> installed) {
-    this(
-        name,
-        standing,
-        since,
-        incarnation,
-        detail,
-        standby,
-        maintenance,
-        links,
-        fenceDevices,
-        pending,
-        keeps,
-        version,
-        installed,
-        new TreeMap<>(),
-        Optional.empty(),
-        Optional.empty());
   }
 
   /**

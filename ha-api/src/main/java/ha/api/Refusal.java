@@ -8,6 +8,10 @@ public final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;
   private final transient ApiError error;
 
+  public Refusal(RefusalCode code, String message, Fix... fixes) {
+    this(code.kind(), code, message, fixes);
+  }
+
   public Refusal(ApiError error) {
     super(error.message(), null, false, false);
     this.error = error;
@@ -15,6 +19,10 @@ public final class Refusal extends Exception {
 
   public Refusal(ApiError.Kind kind, Coded code, String message, Fix... fixes) {
     this(ApiError.of(kind, code, message, fixes));
+  }
+
+  public static Refusal invalid(String message, String advice) {
+    return new Refusal(RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
   }
 
   public ApiError error() {

@@ -50,10 +50,7 @@ public final class RequestLimits {
   /** The error for a request that exceeds a limit. */
   public static ApiError error(String message) {
     return ApiError.of(
-        ApiError.Kind.USAGE,
-        RequestError.REQUEST_TOO_LARGE,
-        message,
-        Fix.advice("see Limits in docs/reference/api.md"));
+        RequestError.REQUEST_TOO_LARGE, message, Fix.advice("see Limits in docs/reference/api.md"));
   }
 
   /** The error for a part of a request that has too many bytes. */

@@ -46,32 +46,6 @@ public record ResourceStatus(
     children = List.copyOf(children);
   }
 
-  /** A resource that is not a virtual machine. */
-  public ResourceStatus(
-      ResourceId id,
-      Kind kind,
-      String agent,
-      Role targetRole,
-      boolean managed,
-      String blocked,
-      List<Instance> instances,
-      List<Failure> failures,
-      List<TimeoutFact> timeouts,
-      List<ResourceStatus> children) {
-    this(
-        id,
-        kind,
-        agent,
-        targetRole,
-        managed,
-        blocked,
-        instances,
-        failures,
-        timeouts,
-        children,
-        Optional.empty());
-  }
-
   /** The node on which it runs, or else a node on which it may be active. */
   public Optional<NodeName> activeNode() {
     return instances.stream()

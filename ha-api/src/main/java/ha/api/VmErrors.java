@@ -13,31 +13,20 @@ public final class VmErrors {
 
   public static ApiError notFound(ResourceId name) {
     return ApiError.of(
-        ApiError.Kind.NOT_FOUND,
-        VolumeError.NO_SUCH_VM,
-        "there is no VM named '" + name + "'",
-        Fix.hactl("vm", "list"));
+        VolumeError.NO_SUCH_VM, "there is no VM named '" + name + "'", Fix.hactl("vm", "list"));
   }
 
   public static ApiError notRunning(ResourceId name) {
     return ApiError.of(
-        ApiError.Kind.REFUSED,
-        VolumeError.VM_NOT_RUNNING,
-        name + " is not running",
-        Fix.hactl("explain", name));
+        VolumeError.VM_NOT_RUNNING, name + " is not running", Fix.hactl("explain", name));
   }
 
   public static ApiError upgradeRequired() {
-    return ApiError.of(
-        ApiError.Kind.REFUSED,
-        RequestError.UPGRADE_REQUIRED,
-        "this change of a VM is not supported until every node runs a newer version of the daemon",
-        Fix.hactl("upgrade"));
+    return ApiError.upgradeRequired("this change of a VM is not supported");
   }
 
   public static ApiError notTyped(ResourceId name) {
     return ApiError.of(
-        ApiError.Kind.REFUSED,
         VolumeError.VM_UNSUPPORTED,
         name + " is not in the section 'vms' of the configuration",
         Fix.hactl("vm", "convert", name),
@@ -45,13 +34,11 @@ public final class VmErrors {
   }
 
   public static ApiError invalidChange(ResourceId name, String reason) {
-    return ApiError.of(
-        ApiError.Kind.INVALID, VolumeError.VM_CHANGE_INVALID, "VM " + name + ": " + reason);
+    return ApiError.of(VolumeError.VM_CHANGE_INVALID, "VM " + name + ": " + reason);
   }
 
   public static ApiError omitted(List<ResourceId> vms) {
     return ApiError.of(
-        ApiError.Kind.REFUSED,
         VolumeError.VM_REMOVAL_NOT_ALLOWED,
         "this configuration omits "
             + Phrases.all(vms)

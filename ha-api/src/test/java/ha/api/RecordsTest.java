@@ -97,7 +97,15 @@ class RecordsTest {
   @Test
   void methodsOfRecordsAreNotPartOfTheAnswer() {
     ApplyAnswer answer =
-        new ApplyAnswer(3, List.of(), "", PlanSummary.EMPTY, Optional.empty(), Optional.empty());
+        new ApplyAnswer(
+            3,
+            List.of(),
+            "",
+            PlanSummary.EMPTY,
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of());
 
     assertThat(Json.text(answer))
         .isEqualTo(

@@ -148,7 +148,6 @@ public record BackupPlanner(JobContext context, Preflight preflight, JobDraft dr
             .findFirst()
             .orElseThrow(() ->
                 new Refusal(
-                    Kind.REFUSED,
                     VolumeError.VOLUME_NODE_UNAVAILABLE,
                     "every server is offline or in maintenance mode",
                     Fix.hactl("status")));

@@ -2,7 +2,6 @@ package ha.backup;
 
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
-import ha.api.RequestError;
 import ha.api.backup.BackupError;
 import ha.api.job.BackupMessages.RepositorySetup;
 import ha.backup.restic.Restic;
@@ -197,7 +196,7 @@ public record RepositoryConnector(ResticRepositories repositories, Duration time
   }
 
   private static Refusal invalid(String message, String advice) {
-    return new Refusal(Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
+    return Refusal.invalid(message, advice);
   }
 
   private static Refusal missing(String message, String advice) {

@@ -1,6 +1,5 @@
 package ha.backup;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.job.HostInventory;
 import ha.api.job.VolumeError;
@@ -60,7 +59,6 @@ public record SnapshotReserve(Preflight preflight, JobPlan plan) {
         long forSnapshots = Math.max(forBackups, reserve(host.node(), group, this::belongsToVm));
         if (free < forBackups && REFUSABLE.contains(plan.kind())) {
           throw new Refusal(
-              Kind.REFUSED,
               VolumeError.VOLUME_GROUP_FULL,
               "the %s, but the backups need %s for their snapshots"
                   .formatted(remainder, Sizes.rounded(forBackups)),

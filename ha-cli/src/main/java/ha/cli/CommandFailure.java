@@ -2,6 +2,7 @@ package ha.cli;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.api.RefusalCode;
 import ha.model.message.Coded;
 import ha.model.message.Fix;
 
@@ -19,6 +20,10 @@ public final class CommandFailure extends RuntimeException {
 
   public CommandFailure(Kind kind, Coded code, String message, Fix... fixes) {
     this(ApiError.of(kind, code, message, fixes));
+  }
+
+  public CommandFailure(RefusalCode code, String message, Fix... fixes) {
+    this(code.kind(), code, message, fixes);
   }
 
   public ApiError error() {

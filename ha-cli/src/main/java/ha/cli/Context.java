@@ -1,6 +1,5 @@
 package ha.cli;
 
-import ha.api.ApiError;
 import ha.api.ApiSocket;
 import ha.api.RequestError;
 import ha.cli.text.Page;
@@ -66,7 +65,6 @@ public record Context(
         .filter(Duration::isPositive)
         .orElseThrow(() ->
             new CommandFailure(
-                ApiError.Kind.USAGE,
                 RequestError.INVALID_ARGUMENT,
                 "HACTL_ANSWER is '" + given + "', which is not a duration",
                 Fix.advice("use a value such as 30s, or unset the variable")));

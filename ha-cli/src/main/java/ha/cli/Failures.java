@@ -143,7 +143,6 @@ record Failures(Context context) {
     }
     show(
         ApiError.of(
-                Kind.INTERNAL,
                 RequestError.INTERNAL_ERROR,
                 "this is a bug in hactl: " + failure,
                 Fix.advice("report it with the stack trace below"))

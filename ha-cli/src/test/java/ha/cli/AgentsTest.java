@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -138,7 +139,8 @@ class AgentsTest extends CommandTest {
             List.of(Samples.instance("job:0", State.STARTED, Samples.ALICE)),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
     clusterIs(
         Samples.cluster(s.quorum(), s.leader(), s.nodes(), List.of(clone), List.of(), List.of()));
 

@@ -128,7 +128,14 @@ class ApplyTest extends CommandTest {
             Optional.empty());
     ApplyAnswer answer =
         new ApplyAnswer(
-            12, List.of(lack), "", PlanSummary.EMPTY, Optional.empty(), Optional.empty());
+            12,
+            List.of(lack),
+            "",
+            PlanSummary.EMPTY,
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of());
     daemon().on(Endpoints.APPLY, request -> answer);
     Path file =
         Files.writeString(
@@ -189,7 +196,9 @@ class ApplyTest extends CommandTest {
                     "",
                     PlanSummary.EMPTY,
                     Optional.empty(),
-                    Optional.empty()));
+                    Optional.empty(),
+                    List.of(),
+                    List.of()));
 
     Run run = run().hactl("apply", file());
 
@@ -363,7 +372,8 @@ class ApplyTest extends CommandTest {
         List.of(),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   private void itsOwnDefinitionIsNotExcused() {
@@ -448,7 +458,9 @@ class ApplyTest extends CommandTest {
                   diff,
                   plan,
                   commits ? Optional.of(13L) : Optional.empty(),
-                  commits ? Optional.of("7.40") : Optional.empty());
+                  commits ? Optional.of("7.40") : Optional.empty(),
+                  List.of(),
+                  List.of());
             });
   }
 

@@ -365,7 +365,10 @@ class BackupTest extends CommandTest {
                     List.of(),
                     List.of(),
                     List.of(),
-                    Optional.empty()));
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty(),
+                    List.of()));
 
     assertThat(run().hactl("status").out())
         .contains("shown when the cluster has formed")

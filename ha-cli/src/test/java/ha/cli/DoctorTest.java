@@ -125,7 +125,10 @@ class DoctorTest extends CommandTest {
             Optional.empty(),
             List.of(),
             Optional.of(version),
-            installed);
+            installed,
+            new TreeMap<>(),
+            Optional.empty(),
+            Optional.empty());
   }
 
   @BeforeEach

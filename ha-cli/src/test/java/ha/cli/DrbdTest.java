@@ -99,7 +99,10 @@ class DrbdTest extends CommandTest {
         s.resources(),
         active,
         problems,
-        Optional.empty());
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        List.of());
   }
 
   private static NodeStatus standing(NodeStatus n, Standing standing) {
@@ -116,6 +119,9 @@ class DrbdTest extends CommandTest {
         n.pending(),
         n.keeps(),
         n.version(),
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -78,7 +78,9 @@ class EditingTest extends CommandTest {
                     request.yaml().equals(yaml) ? "" : "+changed\n",
                     PlanSummary.EMPTY,
                     Optional.of(13L).filter(_ -> !request.dryRun()),
-                    Optional.of("7.41")));
+                    Optional.of("7.41"),
+                    List.of(),
+                    List.of()));
   }
 
   private List<ApplyRequest> commits() {

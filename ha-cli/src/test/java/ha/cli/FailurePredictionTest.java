@@ -133,6 +133,9 @@ class FailurePredictionTest extends CommandTest {
         Optional.empty(),
         List.of(),
         Optional.of("1.0"),
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -161,7 +164,8 @@ class FailurePredictionTest extends CommandTest {
         List.of(),
         Optional.empty(),
         List.of(),
-        Optional.of(FailoverReadiness.of(losses)));
+        Optional.of(FailoverReadiness.of(losses)),
+        List.of());
   }
 
   private NodeAttributes attributes() {

@@ -49,7 +49,9 @@ class FenceCertificateTest extends CommandTest {
                     request.yaml().equals(yaml) ? "" : "+changed\n",
                     PlanSummary.EMPTY,
                     Optional.of(13L).filter(_ -> !request.dryRun()),
-                    Optional.of("7.41")));
+                    Optional.of("7.41"),
+                    List.of(),
+                    List.of()));
   }
 
   @AfterEach

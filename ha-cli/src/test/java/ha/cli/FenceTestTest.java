@@ -177,7 +177,8 @@ class FenceTestTest extends CommandTest {
                                 "cluster",
                                 "test",
                                 "off read back",
-                                1))));
+                                1,
+                                Optional.empty()))));
 
     Run run = run().hactl("fence", "test", "bob", "--really", "--yes");
 

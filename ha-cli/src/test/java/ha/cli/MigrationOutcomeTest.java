@@ -40,7 +40,8 @@ class MigrationOutcomeTest extends CommandTest {
             List.of(Samples.instance("web", ResourceStatus.State.STARTED, Samples.BOB)),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
     ClusterStatus s = Samples.healthy();
     clusterIs(
         Samples.cluster(s.quorum(), s.leader(), s.nodes(), List.of(web), List.of(), List.of()));

@@ -258,7 +258,8 @@ class ReadOnlyCommandsTest extends CommandTest {
         "cluster",
         "lost with web on it",
         detail,
-        outcome == Outcome.FAILED ? 3 : 1);
+        outcome == Outcome.FAILED ? 3 : 1,
+        Optional.empty());
   }
 
   @Test

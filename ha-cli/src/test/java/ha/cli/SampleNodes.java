@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Nodes of the sample clusters. */
 final class SampleNodes {
@@ -35,6 +36,9 @@ final class SampleNodes {
         Optional.empty(),
         List.of(),
         Optional.of("1.0"),
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -52,6 +56,9 @@ final class SampleNodes {
         Optional.empty(),
         List.of(),
         Optional.of("1.0"),
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -47,7 +47,8 @@ final class SampleOutage {
         List.of(
             new DownService(new ResourceId("web-ip"), since, Optional.of(alice), true),
             new DownService(new ResourceId("web-server"), since, Optional.of(alice), false)),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   private static NodeStatus node(NodeStatus n, Standing standing, Map<String, String> attributes) {

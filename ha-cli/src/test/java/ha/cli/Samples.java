@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Clusters in typical situations. */
 final class Samples {
@@ -75,6 +76,9 @@ final class Samples {
             Optional.of(new Pending("being fenced by alice-bmc", ago(Duration.ofSeconds(1)))),
             List.of(),
             Optional.of("1.0"),
+            Optional.empty(),
+            new TreeMap<>(),
+            Optional.empty(),
             Optional.empty());
     ResourceStatus web =
         group(
@@ -156,6 +160,9 @@ final class Samples {
             Optional.empty(),
             List.of(),
             Optional.of("1.0"),
+            Optional.empty(),
+            new TreeMap<>(),
+            Optional.empty(),
             Optional.empty());
     NodeStatus joining =
         new NodeStatus(
@@ -171,6 +178,9 @@ final class Samples {
             Optional.of(new Pending("waits for bob", ago(Duration.ofMinutes(3)))),
             List.of(),
             Optional.of("1.0"),
+            Optional.empty(),
+            new TreeMap<>(),
+            Optional.empty(),
             Optional.empty());
     return cluster(
         quorum,
@@ -214,7 +224,8 @@ final class Samples {
                     7,
                     "connection refused")),
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
     StatusProblem problem =
         SampleProblems.withoutCode(
             Severity.ERROR,
@@ -249,7 +260,8 @@ final class Samples {
             List.of(),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
     ClusterStatus status =
         cluster(
             quorum(3),
@@ -283,7 +295,10 @@ final class Samples {
         status.resources(),
         status.overrides(),
         status.problems(),
-        Optional.empty());
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        List.of());
   }
 
   private static NodeStatus carolInStandby() {
@@ -300,6 +315,9 @@ final class Samples {
         Optional.empty(),
         List.of(),
         Optional.of("1.0"),
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -325,7 +343,8 @@ final class Samples {
                         Optional.empty())))),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   private static List<OverrideFact> orders() {
@@ -370,7 +389,10 @@ final class Samples {
         resources,
         overrides,
         problems,
-        Optional.empty());
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        List.of());
   }
 
   /** Returns a copy in which one node has a different state. */
@@ -394,6 +416,9 @@ final class Samples {
                         n.pending(),
                         n.keeps(),
                         n.version(),
+                        Optional.empty(),
+                        new TreeMap<>(),
+                        Optional.empty(),
                         Optional.empty())
                     : n)
             .toList(),
@@ -428,7 +453,8 @@ final class Samples {
                 instance("ping:2", State.STARTED, CAROL)),
             List.of(),
             List.of(),
-            List.of()),
+            List.of(),
+            Optional.empty()),
         vm());
   }
 
@@ -447,7 +473,8 @@ final class Samples {
         List.of(instance("disk:0", onAlice, ALICE), instance("disk:1", State.UNPROMOTED, BOB)),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   static Instance instance(String id, State state, NodeName node) {
@@ -469,7 +496,8 @@ final class Samples {
         List.of(instances),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /** A resource on another node, as a node without a leader sees it. */
@@ -491,6 +519,7 @@ final class Samples {
         List.of(),
         List.of(),
         List.of(),
-        List.of(members));
+        List.of(members),
+        Optional.empty());
   }
 }

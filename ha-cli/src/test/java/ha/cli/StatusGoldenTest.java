@@ -110,7 +110,8 @@ class StatusGoldenTest {
             vm.instances(),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
     ClusterStatus waiting =
         Samples.cluster(s.quorum(), s.leader(), s.nodes(), List.of(unwanted), List.of(), List.of());
     golden("to-be-stopped", waiting, ExitCode.OK, how -> how);
@@ -131,6 +132,9 @@ class StatusGoldenTest {
         n.pending(),
         keeps,
         version,
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -199,7 +203,8 @@ class StatusGoldenTest {
             vm.instances(),
             vm.failures(),
             List.of(slow(vm, Samples.ALICE, 2), slow(vm, Samples.BOB, 1)),
-            vm.children());
+            vm.children(),
+            Optional.empty());
     ClusterStatus s = Samples.healthy();
     ClusterStatus status =
         Samples.cluster(s.quorum(), s.leader(), s.nodes(), List.of(slow), List.of(), List.of());
@@ -232,7 +237,8 @@ class StatusGoldenTest {
                     1,
                     "interface eth0 has no carrier")),
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
     StatusProblem problem =
         new StatusProblem(
             Severity.WARNING,

@@ -90,7 +90,9 @@ class TypedVmResourcesTest extends CommandTest {
                     "+changed\n",
                     PlanSummary.EMPTY,
                     Optional.of(13L).filter(_ -> !request.dryRun()),
-                    Optional.of("7.41")));
+                    Optional.of("7.41"),
+                    List.of(),
+                    List.of()));
   }
 
   @Test

@@ -57,6 +57,9 @@ class UpgradeTest extends CommandTest {
             Optional.empty(),
             List.of(),
             Optional.empty(),
+            Optional.empty(),
+            new TreeMap<>(),
+            Optional.empty(),
             Optional.empty());
     ClusterStatus s = Samples.healthy();
     return Samples.cluster(

@@ -38,7 +38,8 @@ class VerdictsTest extends CommandTest {
         List.of(Samples.instance("web", State.STARTED, Samples.ALICE)),
         List.of(failures),
         List.of(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   private void clusterHolds(ResourceStatus resource, OverrideFact... orders) {
@@ -133,7 +134,17 @@ class VerdictsTest extends CommandTest {
             Samples.instance("web", State.STARTED, Samples.BOB));
     requestLeadsTo(
         new ResourceStatus(
-            WEB, kind, "xen", Role.STARTED, true, "", instances, List.of(), List.of(), List.of()));
+            WEB,
+            kind,
+            "xen",
+            Role.STARTED,
+            true,
+            "",
+            instances,
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty()));
 
     for (String command : List.of("migrate web --yes --to bob", "migrate web --yes")) {
       clusterHolds(web(true));

@@ -70,7 +70,14 @@ class VmBackupCommandsTest extends CommandTest {
             Endpoints.APPLY,
             _ ->
                 new ApplyAnswer(
-                    1, List.of(), "", PlanSummary.EMPTY, Optional.empty(), Optional.empty()))
+                    1,
+                    List.of(),
+                    "",
+                    PlanSummary.EMPTY,
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    List.of()))
         .on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of()))
         .on(Endpoints.START_JOB, _ -> new JobAnswer(Optional.empty(), "", List.of()))
         .on(Endpoints.BACKUPS, _ -> new BackupList("/mnt/nas", List.of(BACKUP), false))

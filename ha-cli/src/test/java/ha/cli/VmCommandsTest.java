@@ -110,7 +110,9 @@ class VmCommandsTest extends CommandTest {
                     "+changed\n",
                     PlanSummary.EMPTY,
                     Optional.of(13L).filter(_ -> !request.dryRun()),
-                    Optional.of("7.41")));
+                    Optional.of("7.41"),
+                    List.of(),
+                    List.of()));
     JobPlan plan =
         new JobPlan(
             JobPlan.JobKind.REMOVE,

@@ -108,7 +108,8 @@ public final class FenceMachine {
             request.target()
                 + " was not fenced: its daemon has restarted, and the newer incarnation "
                 + newest
-                + " is already known");
+                + " is already known",
+            Optional.empty());
     effects.add(new FenceEffect.Finished(List.of(requested.number()), outcome));
   }
 

@@ -35,30 +35,6 @@ public record FenceOutcome(
     attempts = List.copyOf(attempts);
   }
 
-  /** An outcome that does not confirm a power-off. */
-  public FenceOutcome(
-      NodeName node,
-      Incarnation incarnation,
-      FenceMode mode,
-      Ending ending,
-      List<DeviceId> confirmedBy,
-      OnPhase on,
-      List<FenceAttempt> attempts,
-      Duration took,
-      String summary) {
-    this(
-        node,
-        incarnation,
-        mode,
-        ending,
-        confirmedBy,
-        on,
-        attempts,
-        took,
-        summary,
-        Optional.empty());
-  }
-
   /** How a request ended. */
   public enum Ending {
     /** The requested power state was confirmed. */

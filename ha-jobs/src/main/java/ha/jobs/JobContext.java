@@ -11,6 +11,7 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.Revision;
+import ha.model.volume.ManagedVolume;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -101,5 +102,21 @@ public record JobContext(
 
   public boolean isMarked(ResourceId volume, NodeName node) {
     return record.override(OperatorOverride.ReplicaBehind.key(volume, node)).isPresent();
+  }
+
+  public boolean isPromoted(ResourceId resource, NodeName node) {
+    return state.apply(resource, node) == ResourceStatus.State.PROMOTED;
+  }
+
+  public boolean isStopped(ResourceId resource) {
+    return states(resource).stream().allMatch(ResourceStatus.State.STOPPED::equals);
+  }
+
+  public boolean isInSync(ResourceId volume, NodeName node) {
+    return replica(volume, node).filter(Replica::isInSync).isPresent();
+  }
+
+  public LedgerEntry recorded(ManagedVolume volume) {
+    return new LedgerEntry.VolumeChanged(at, volume.name(), Optional.of(volume));
   }
 }

@@ -130,7 +130,7 @@ public final class JobDraft {
   }
 
   public void record(ManagedVolume volume) {
-    entries.add(new LedgerEntry.VolumeChanged(context.at(), volume.name(), Optional.of(volume)));
+    entries.add(context.recorded(volume));
   }
 
   private void record(Job next) {

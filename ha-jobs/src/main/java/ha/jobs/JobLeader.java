@@ -1,6 +1,5 @@
 package ha.jobs;
 
-import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.api.job.JobMessages.JobCancel;
 import ha.api.job.JobMessages.StepOutcome;
@@ -118,10 +117,7 @@ public record JobLeader(JobContext context) {
             .job(request.id())
             .orElseThrow(() ->
                 new Refusal(
-                    ApiError.Kind.NOT_FOUND,
-                    VolumeError.NO_SUCH_JOB,
-                    "there is no job " + request.id(),
-                    Fix.hactl("jobs")));
+                    VolumeError.NO_SUCH_JOB, "there is no job " + request.id(), Fix.hactl("jobs")));
     JobStep step =
         job.step()
             .orElseThrow(
@@ -146,7 +142,6 @@ public record JobLeader(JobContext context) {
 
   private static Refusal notCancelable(Job job, String why) {
     return new Refusal(
-        ApiError.Kind.REFUSED,
         VolumeError.JOB_NOT_CANCELABLE,
         "job " + job.id() + " cannot be canceled: " + why,
         Fix.hactl("jobs", "show", job.id()));

@@ -1,8 +1,6 @@
 package ha.jobs;
 
-import ha.api.ApiError;
 import ha.api.Refusal;
-import ha.api.ResourceStatus.State;
 import ha.api.job.VolumeError;
 import ha.model.Formats;
 import ha.model.NodeName;
@@ -109,7 +107,7 @@ public record LeaderStep(JobContext context, Job job) {
         context.settled()
             || context.definitions().nodes().keySet().stream()
                 .allMatch(node -> context.members().contains(node) || context.off().contains(node));
-    boolean stopped = known && context.states(name).stream().allMatch(State.STOPPED::equals);
+    boolean stopped = known && context.isStopped(name);
     if (!stopped && hasGivenUp()) {
       throw failure("the cluster has not stopped " + name + "; run: hactl explain " + name);
     }
@@ -117,6 +115,6 @@ public record LeaderStep(JobContext context, Job job) {
   }
 
   public static Refusal failure(String cause) {
-    return new Refusal(ApiError.Kind.REFUSED, VolumeError.VOLUME_NOT_READY, cause);
+    return new Refusal(VolumeError.VOLUME_NOT_READY, cause);
   }
 }

@@ -1,10 +1,9 @@
 package ha.jobs;
 
-import ha.api.ApiError;
 import ha.api.Refusal;
+import ha.api.RefusalCode;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
-import ha.model.message.Coded;
 import ha.model.message.Fix;
 import java.util.List;
 import java.util.function.Function;
@@ -22,9 +21,8 @@ public sealed interface LockScope {
   record Queueing(Function<Job, List<?>> usedBy, JobAction gate) implements LockScope {}
 
   /** The usual refusal. {@code state} completes the sentence "job 1 is still ...". */
-  static Refusal busy(ApiError.Kind kind, Coded code, Job job, String state) {
+  static Refusal busy(RefusalCode code, Job job, String state) {
     return new Refusal(
-        kind,
         code,
         job.label() + " is still " + state,
         Fix.hactl("jobs", "wait", job.id()),

@@ -5,8 +5,6 @@ public final class Formats {
   /** From this format on, a leader may withdraw a command that it has sent. */
   public static final int WITHDRAWN_ORDERS = 2;
 
-  
-
   /** A large cluster uses heartbeat hubs if all its daemons support this format. */
   public static final int HUBS = 4;
 
@@ -18,8 +16,6 @@ public final class Formats {
    * timeout adapts to them.
    */
   public static final int SILENCES = 4;
-
-  
 
   /** From this format on, each node must authenticate with its own key. */
   public static final int NODE_KEYS = 4;
@@ -35,8 +31,6 @@ public final class Formats {
 
   /** From this format on, the cluster records whether a fence device belongs to its node. */
   public static final int DEVICE_IDENTITY = 5;
-
-  
 
   /**
    * From this format on, the configuration may use newer key names. It may also set a short failure

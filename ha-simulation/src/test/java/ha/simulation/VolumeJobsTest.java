@@ -55,7 +55,15 @@ final class VolumeJobsTest {
           Optional.empty(),
           Optional.of(
               new VmHost.HypervisorFacts(
-                  List.of(), "pc-q35-7.2", List.of("qemu64"), 16 * GIB, 8 * GIB, 0)),
+                  List.of(),
+                  "pc-q35-7.2",
+                  List.of("qemu64"),
+                  16 * GIB,
+                  8 * GIB,
+                  0,
+                  List.of(),
+                  Optional.empty(),
+                  List.of())),
           List.of("br0"),
           Optional.of(new VmHost.InspectedImage(GIB, Optional.empty())),
           Optional.empty());
@@ -362,7 +370,8 @@ final class VolumeJobsTest {
                     false,
                     Optional.empty(),
                     new TreeMap<>(),
-                    Optional.of(KVM_HOST)))
+                    Optional.of(KVM_HOST),
+                    Optional.empty()))
             .toList();
     ApiReply reply =
         cluster.ask(

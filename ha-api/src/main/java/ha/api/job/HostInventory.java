@@ -53,40 +53,6 @@ public record HostInventory(
     openDevices = FixedMap.copyOf(openDevices);
   }
 
-  /** An inventory without the image library. */
-  public HostInventory(
-      NodeName node,
-      String hostName,
-      List<String> addresses,
-      List<String> missingPrograms,
-      List<VolumeGroup> volumeGroups,
-      List<String> deviceNames,
-      List<String> drbdResources,
-      List<Integer> minors,
-      List<Integer> ports,
-      Optional<InspectedDisk> disk,
-      boolean mountPointInUse,
-      Optional<String> ocfs2Configuration,
-      SortedMap<String, String> openDevices,
-      Optional<VmHost> vm) {
-    this(
-        node,
-        hostName,
-        addresses,
-        missingPrograms,
-        volumeGroups,
-        deviceNames,
-        drbdResources,
-        minors,
-        ports,
-        disk,
-        mountPointInUse,
-        ocfs2Configuration,
-        openDevices,
-        vm,
-        Optional.empty());
-  }
-
   /** The answer to a query about the image library, which needs no other facts. */
   public static HostInventory of(NodeName node, List<String> addresses, LibraryFacts library) {
     return new HostInventory(

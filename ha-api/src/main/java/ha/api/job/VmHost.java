@@ -118,25 +118,6 @@ public record VmHost(
       List<String> cpuFeatures,
       Optional<String> hostUuid,
       List<FirmwarePackage> firmwarePackages) {
-    /** The facts that both hypervisors report. */
-    public HypervisorFacts(
-        List<String> domains,
-        String machineType,
-        List<String> cpuModels,
-        long memoryBytes,
-        long freeBytes,
-        long guestBytes) {
-      this(
-          domains,
-          machineType,
-          cpuModels,
-          memoryBytes,
-          freeBytes,
-          guestBytes,
-          List.of(),
-          Optional.empty(),
-          List.of());
-    }
 
     public HypervisorFacts {
       domains = List.copyOf(domains);

@@ -95,7 +95,7 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
     for (BackupFile file : manifest.files()) {
       int number = file.disk().orElseThrow();
       if (!volume.numbers().contains(number)
-          || RestoreRequests.deviceBytes(volume.disk(number).backingBytes()) < file.bytes()) {
+          || ManagedVolume.deviceBytes(volume.disk(number).backingBytes()) < file.bytes()) {
         throw RestoreRequests.mismatch(
             "%s of the backup is larger than its disk in '%s'"
                 .formatted(file.name(), volume.name()),

@@ -92,7 +92,7 @@ final class NewRestore {
     ResourceId volumeName = new ResourceId(VmSpec.defaultVolume(name.value()));
     List<DiskChanges.NewDisk> sizes = sizes();
     ManagedVolume blank =
-        new DiskChanges(context, preflight).create(volumeName, request.target(), sizes, one -> one);
+        new DiskChanges(preflight).create(volumeName, request.target(), sizes, one -> one);
 
     RestoreHosts place = new RestoreHosts(hosts, context.record(), draft.warnings);
     VmSpec spec =
@@ -103,7 +103,7 @@ final class NewRestore {
     hosts.requireFirmware(spec);
     VmPlatform platform = place.platform(old.platform(), spec);
     VmRecord vm = restored.record(spec, platform, blank);
-    DiskChanges disks = new DiskChanges(context, preflight);
+    DiskChanges disks = new DiskChanges(preflight);
     ManagedVolume volume =
         disks.create(
             volumeName,
@@ -138,11 +138,11 @@ final class NewRestore {
     requireFree(new ResourceId(VmSpec.defaultVolume(name.value())), VolumeError.VOLUME_EXISTS);
     context.locks().requireFree(VmJobs.LOCK, name);
     if (request.mount().isPresent()) {
-      throw Preflight.invalid("--mount is only for a volume with a file system", "omit it");
+      throw Refusal.invalid("--mount is only for a volume with a file system", "omit it");
     }
     for (String key : request.settings().keySet()) {
       if (key.equals("volume") || key.startsWith("disks.") || key.startsWith("storage.")) {
-        throw Preflight.invalid(
+        throw Refusal.invalid(
             "'" + key + "' cannot be set during a restore",
             "choose the storage with --vg or --disk, and change the disks afterward");
       }
@@ -193,8 +193,8 @@ final class NewRestore {
     for (BackupFile file : manifest.files()) {
       int number = file.disk().orElseThrow();
       long nominal = saved.disk(number).bytes();
-      long backing = new NewVolumes(context, preflight, request.target()).backingBytes(nominal);
-      boolean fits = RestoreRequests.deviceBytes(backing) >= file.bytes();
+      long backing = new NewVolumes(preflight, request.target()).backingBytes(nominal);
+      boolean fits = ManagedVolume.deviceBytes(backing) >= file.bytes();
       disks.add(
           new DiskChanges.NewDisk(
               number, fits ? nominal : Math.ceilDiv(file.bytes(), MIB) * MIB, Optional.empty()));
@@ -208,7 +208,7 @@ final class NewRestore {
     if (!request.settings().isEmpty()
         || request.bridge().isPresent()
         || request.start().isPresent()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the backup contains a volume, not a VM", "omit --set, --bridge, --start and --no-start");
     }
     VolumeFileSystem fileSystem =
@@ -217,7 +217,7 @@ final class NewRestore {
     for (ManagedVolume other : context.record().volumes()) {
       if (other.fileSystem().filter(fs -> fs.directory().equals(fileSystem.directory())).isPresent()
           && !other.isOldReplica()) {
-        throw Preflight.invalid(
+        throw Refusal.invalid(
             "the volume '%s' is mounted on %s".formatted(other.name(), fileSystem.directory()),
             "choose another directory with --mount");
       }
@@ -229,14 +229,13 @@ final class NewRestore {
       }
     }
     ManagedVolume volume =
-        new DiskChanges(context, preflight)
-            .prepared(
-                new NewVolumes(context, preflight, request.target())
-                    .allocate(
-                        name,
-                        sizes().getFirst().bytes(),
-                        Optional.of(fileSystem),
-                        Optional.empty()));
+        new DiskChanges(preflight)
+            .newVolume(
+                request.target(),
+                name,
+                sizes().getFirst().bytes(),
+                Optional.of(fileSystem),
+                Optional.empty());
     JobPlan blank = VolumePlans.create(volume, preflight.configuresOcfs2(volume, volume.nodes()));
     draft.check(new VolumeResources(context, volume).added());
     draft.record(volume);

@@ -1,6 +1,5 @@
 package ha.backup.restore;
 
-import ha.api.ApiError;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.RestoreAsNew;
@@ -26,9 +25,7 @@ public final class RestoreJobs {
   private static final LockScope TEST =
       new LockScope.Refusing(
           _ -> List.of("test"),
-          job ->
-              LockScope.busy(
-                  ApiError.Kind.CONFLICT, VolumeError.RESTORE_TEST_RUNNING, job, "running"));
+          job -> LockScope.busy(VolumeError.RESTORE_TEST_RUNNING, job, "running"));
 
   private static final JobSchedule TESTS =
       new JobSchedule(

@@ -1,6 +1,5 @@
 package ha.backup.restore;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.ResourceStatus.State;
 import ha.api.backup.BackupError;
@@ -129,19 +128,13 @@ public record RestoreRequests(JobContext context, Preflight preflight, JobDraft 
                 .thenComparing(node -> context.state().apply(name, node) == State.STARTED))
         .orElseThrow(() ->
             new Refusal(
-                Kind.REFUSED,
                 VolumeError.VOLUME_NODE_UNAVAILABLE,
                 "the test needs a server that is online and not in maintenance mode"
                     + (usable.isEmpty() ? "" : ": " + Phrases.any(usable)),
                 Fix.hactl("status")));
   }
 
-  /** The size of the DRBD device on a logical volume: 36 KiB and the bitmap are metadata. */
-  static long deviceBytes(long backingBytes) {
-    return backingBytes - (36 << 10) - 4096 * Math.ceilDiv(backingBytes, 128L << 20);
-  }
-
   static Refusal mismatch(String message, Fix fix) {
-    return new Refusal(Kind.REFUSED, VolumeError.BACKUP_MISMATCH, message, fix);
+    return new Refusal(VolumeError.BACKUP_MISMATCH, message, fix);
   }
 }

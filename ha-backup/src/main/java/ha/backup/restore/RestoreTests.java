@@ -23,9 +23,7 @@ import java.util.stream.Stream;
 /** Decides when a restore test starts, and what its result is. */
 public record RestoreTests(ClusterRecord record) {
   public Optional<Job> active() {
-    return record.jobs().stream()
-        .filter(job -> job.state().isActive() && RestoreTestDetail.of(job).isPresent())
-        .findFirst();
+    return record.activeJobs().filter(job -> RestoreTestDetail.of(job).isPresent()).findFirst();
   }
 
   /** The backup that the schedule tests next. One test runs at a time. */

@@ -308,6 +308,7 @@ final class BackupJobTest implements BackupHost.OwnFiles {
                     false,
                     Optional.empty(),
                     new TreeMap<>(),
+                    Optional.empty(),
                     Optional.empty()))
             .toList());
   }

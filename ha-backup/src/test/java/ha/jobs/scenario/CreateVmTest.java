@@ -346,7 +346,10 @@ final class CreateVmTest {
             List.of("qemu64", "Haswell-noTSX-IBRS", "Icelake-Server-noTSX"),
             16 * GIB,
             12 * GIB,
-            2 * GIB);
+            2 * GIB,
+            List.of(),
+            Optional.empty(),
+            List.of());
     var bob =
         new HypervisorFacts(
             domainsOfBob,
@@ -354,7 +357,10 @@ final class CreateVmTest {
             List.of("qemu64", "Haswell-noTSX-IBRS"),
             16 * GIB,
             8 * GIB,
-            0);
+            0,
+            List.of(),
+            Optional.empty(),
+            List.of());
     return leader.submit(
         request(),
         dryRun,
@@ -400,6 +406,7 @@ final class CreateVmTest {
         false,
         Optional.empty(),
         new TreeMap<>(),
-        Optional.of(vm));
+        Optional.of(vm),
+        Optional.empty());
   }
 }

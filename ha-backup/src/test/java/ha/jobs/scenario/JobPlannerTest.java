@@ -385,6 +385,7 @@ final class JobPlannerTest {
         false,
         Optional.empty(),
         openDevices,
+        Optional.empty(),
         Optional.empty());
   }
 }

@@ -252,7 +252,15 @@ final class OneServerTest {
                 .ifPresent(replica -> sizes.put(replica.logicalVolume(), disk.backingBytes())));
     var facts =
         new VmHost.HypervisorFacts(
-            List.of(), "pc-q35-7.2", List.of("qemu64"), 16 * GIB, 12 * GIB, 0);
+            List.of(),
+            "pc-q35-7.2",
+            List.of("qemu64"),
+            16 * GIB,
+            12 * GIB,
+            0,
+            List.of(),
+            Optional.empty(),
+            List.of());
     return new HostInventory(
         node,
         node.value(),
@@ -275,6 +283,7 @@ final class OneServerTest {
                 Optional.of(facts),
                 List.of("br0"),
                 Optional.empty(),
-                Optional.empty())));
+                Optional.empty())),
+        Optional.empty());
   }
 }

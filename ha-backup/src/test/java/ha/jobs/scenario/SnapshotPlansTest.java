@@ -355,7 +355,15 @@ final class SnapshotPlansTest {
             Optional.empty(),
             Optional.of(
                 new VmHost.HypervisorFacts(
-                    List.of(), "pc-q35-7.2", List.of("qemu64"), 16 * GIB, 12 * GIB, 0)),
+                    List.of(),
+                    "pc-q35-7.2",
+                    List.of("qemu64"),
+                    16 * GIB,
+                    12 * GIB,
+                    0,
+                    List.of(),
+                    Optional.empty(),
+                    List.of())),
             List.of("br0"),
             Optional.empty(),
             Optional.empty());
@@ -383,7 +391,8 @@ final class SnapshotPlansTest {
         false,
         Optional.empty(),
         new TreeMap<>(),
-        host.vm());
+        host.vm(),
+        Optional.empty());
   }
 
   private VmRecord vm() {

@@ -38,8 +38,7 @@ public final class TestDiskJobs {
     JobRequest unused =
         new JobRequest(new VolumeRequest.VerifyVolume(new ResourceId("unused")), false, "");
     changes =
-        new DiskChanges(
-            context, new Preflight(context, new JobSubmission(unused, hosts, new TreeMap<>())));
+        new DiskChanges(new Preflight(context, new JobSubmission(unused, hosts, new TreeMap<>())));
   }
 
   public void create(ResourceId name, int disks, long bytes) throws Refusal {

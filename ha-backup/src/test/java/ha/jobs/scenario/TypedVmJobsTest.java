@@ -474,7 +474,16 @@ final class TypedVmJobsTest {
         List.of(),
         Optional.empty(),
         Optional.of(
-            new HypervisorFacts(List.of(), "pc-q35-7.2", List.of("qemu64"), 16 * GIB, 12 * GIB, 0)),
+            new HypervisorFacts(
+                List.of(),
+                "pc-q35-7.2",
+                List.of("qemu64"),
+                16 * GIB,
+                12 * GIB,
+                0,
+                List.of(),
+                Optional.empty(),
+                List.of())),
         List.of("br0"),
         Optional.empty(),
         Optional.empty(),

@@ -173,7 +173,15 @@ final class VmImagesTest {
             Optional.empty(),
             Optional.of(
                 new VmHost.HypervisorFacts(
-                    List.of(), "pc-q35-7.2", List.of("qemu64"), 16 * GIB, 12 * GIB, 0)),
+                    List.of(),
+                    "pc-q35-7.2",
+                    List.of("qemu64"),
+                    16 * GIB,
+                    12 * GIB,
+                    0,
+                    List.of(),
+                    Optional.empty(),
+                    List.of())),
             List.of("br0"),
             Optional.of(new VmHost.InspectedImage(GIB, Optional.empty())),
             Optional.of(GIB));

@@ -1,7 +1,6 @@
 package ha.cli.situation;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
 import ha.api.Explanation;
 import ha.api.Queries;
@@ -189,7 +188,6 @@ public final class ExplainCommand implements Callable<Integer> {
     if (answers.isEmpty()) {
       throw new CommandFailure(
           ApiError.of(
-                  Kind.NOT_FOUND,
                   RequestError.NO_SUCH_NAME,
                   "there is no resource or node '" + name + "'",
                   Fix.advice("correct the name"))

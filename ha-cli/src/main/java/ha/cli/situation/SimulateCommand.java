@@ -1,7 +1,6 @@
 package ha.cli.situation;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -111,7 +110,6 @@ public final class SimulateCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new CommandFailure(
           ApiError.of(
-                  Kind.INTERNAL,
                   RequestError.FILE_NOT_WRITABLE,
                   "cannot write the file: " + e,
                   Fix.advice("specify a writable path"))

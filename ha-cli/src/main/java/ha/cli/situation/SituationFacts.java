@@ -1,7 +1,6 @@
 package ha.cli.situation;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.ClusterSituation;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
@@ -83,11 +82,7 @@ public record SituationFacts(
     if (!imagined.unknown().isEmpty()) {
       UnknownName unknown = imagined.unknown().getFirst();
       throw new CommandFailure(
-          ApiError.of(
-                  Kind.NOT_FOUND,
-                  RequestError.NO_SUCH_NAME,
-                  sentence(unknown),
-                  Fix.advice("correct the name"))
+          ApiError.of(RequestError.NO_SUCH_NAME, sentence(unknown), Fix.advice("correct the name"))
               .at(name, ""));
     }
     return imagined.snapshot();

@@ -1,7 +1,6 @@
 package ha.cli.situation;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.ClusterSituation;
 import ha.api.Endpoints;
 import ha.api.RequestError;
@@ -127,7 +126,7 @@ final class SituationOptions {
 
   static CommandFailure wrong(String message, String expected) {
     return new CommandFailure(
-        ApiError.of(Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice("see --help"))
+        ApiError.of(RequestError.INVALID_ARGUMENT, message, Fix.advice("see --help"))
             .at("", expected));
   }
 }

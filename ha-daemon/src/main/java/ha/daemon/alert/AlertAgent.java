@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
 /** Runs a program for each alert, as specified in "Pacemaker Administration", Alert Agents. */
-final class AlertAgent implements Transport {
+record AlertAgent(AlertDefinition.ByAgent agent, Path directory, UserPrograms programs) implements Transport {
   private static final String PREFIX = "CRM_alert_";
 
   /** Pacemaker 2 also sets each variable with this prefix, for agents written for ClusterMon. */
@@ -33,15 +33,7 @@ final class AlertAgent implements Transport {
 
   private static final AtomicLong SEQUENCE = new AtomicLong();
 
-  private final AlertDefinition.ByAgent agent;
-  private final Path directory;
-  private final UserPrograms programs;
 
-  AlertAgent(AlertDefinition.ByAgent agent, Path directory, UserPrograms programs) {
-    this.agent = agent;
-    this.directory = directory;
-    this.programs = programs;
-  }
 
   @Override
   public String where() {

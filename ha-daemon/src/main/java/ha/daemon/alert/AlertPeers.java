@@ -35,8 +35,7 @@ final class AlertPeers {
   static final Duration LONGEST = Duration.ofSeconds(40);
 
   private static final ApiReply SILENT =
-      ApiReply.failed(
-          ApiError.Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "the node did not respond");
+      ApiReply.failed(RequestError.DAEMON_TIMEOUT, "the node did not respond");
 
   private final NodeName self;
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;

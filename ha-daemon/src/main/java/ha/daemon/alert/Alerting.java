@@ -7,7 +7,6 @@ import ha.agents.command.MonoClock;
 import ha.api.Alert;
 import ha.api.AlertMessage;
 import ha.api.AlertRelay;
-import ha.api.ApiError;
 import ha.api.FailoverReadiness;
 import ha.api.Here;
 import ha.api.Mailboxes;
@@ -296,7 +295,6 @@ public final class Alerting implements LocalHandlers.AlertCalls {
 
   private ApiReply unknown(String name) {
     return ApiReply.failed(
-        ApiError.Kind.NOT_FOUND,
         DaemonError.NO_SUCH_RECIPIENT,
         "no alert recipient '" + name + "' is configured",
         Spelling.nearest(name, senders.keySet())

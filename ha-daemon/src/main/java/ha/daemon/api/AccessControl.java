@@ -1,7 +1,6 @@
 package ha.daemon.api;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.Order;
 import ha.api.RequestError;
 import ha.daemon.call.ApiCall;
@@ -25,7 +24,6 @@ public final class AccessControl {
     if (call.browser().isPresent() && Routes.of(call).filter(ApiRoute::isSocketOnly).isPresent()) {
       return Optional.of(
           ApiError.of(
-              Kind.DENIED,
               RequestError.NOT_ALLOWED_IN_CONSOLE,
               "this request is not available in the web console",
               Fix.advice("use hactl on a node")));
@@ -59,11 +57,10 @@ public final class AccessControl {
             + has.map(r -> " has the " + Spelling.of(r) + " role").orElse(" has no role");
     if (call.tokenRole().isPresent()) {
       Fix other = Fix.advice("use a token with the " + role + " role");
-      return Optional.of(ApiError.of(Kind.DENIED, RequestError.PERMISSION_DENIED, message, other));
+      return Optional.of(ApiError.of(RequestError.PERMISSION_DENIED, message, other));
     }
     return Optional.of(
         ApiError.of(
-            Kind.DENIED,
             RequestError.PERMISSION_DENIED,
             message,
             Fix.advice("run the command as root"),

@@ -1,7 +1,6 @@
 package ha.daemon.api;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.FailoverReadiness;
@@ -107,7 +106,6 @@ public final class ApiHandler {
         ? Optional.empty()
         : Optional.of(
             ApiReply.failed(
-                Kind.CONFLICT,
                 RequestError.MAINTENANCE_REQUIRED,
                 s.self()
                     + " is not in maintenance mode, so restarting the daemon would move or stop its"
@@ -124,7 +122,7 @@ public final class ApiHandler {
     if (endpoint.isEmpty()) {
       // Daemons of format 4 match on the start of this message.
       String message = "no such endpoint: " + call.method() + " " + call.path();
-      answer(number, ApiReply.failed(Kind.NOT_FOUND, RequestError.NO_SUCH_ENDPOINT, message), out);
+      answer(number, ApiReply.failed(RequestError.NO_SUCH_ENDPOINT, message), out);
     } else if (endpoint.get().equals(Endpoints.PROGRESS)) {
       try {
         progress(number, call, now, out);
@@ -143,10 +141,7 @@ public final class ApiHandler {
       next(queued.lane(), situation, now, out);
     } else {
       String message = "the daemon has too many requests in its queue";
-      answer(
-          queued.number(),
-          ApiReply.failed(Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, RETRY),
-          out);
+      answer(queued.number(), ApiReply.failed(RequestError.DAEMON_BUSY, message, RETRY), out);
     }
   }
 
@@ -201,10 +196,7 @@ public final class ApiHandler {
     Optional<Queued> next = queue.next(lane);
     while (next.isPresent() && !now.before(next.get().until())) {
       String message = "the request timed out in the daemon's queue";
-      answer(
-          next.get().number(),
-          ApiReply.failed(Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, RETRY),
-          out);
+      answer(next.get().number(), ApiReply.failed(RequestError.DAEMON_BUSY, message, RETRY), out);
       next = queue.next(lane);
     }
     next.ifPresent(queued -> evaluate(queued, situation.get(), out));
@@ -257,10 +249,7 @@ public final class ApiHandler {
     }
     if (stale) {
       String message = "the cluster state kept changing while the request was being checked";
-      answer(
-          number,
-          ApiReply.failed(Kind.CONFLICT, RequestError.CLUSTER_STATE_CHANGED, message, RETRY),
-          out);
+      answer(number, ApiReply.failed(RequestError.CLUSTER_STATE_CHANGED, message, RETRY), out);
     } else {
       conclude(number, queued.lane(), what, precondition.record(), out);
     }
@@ -290,16 +279,11 @@ public final class ApiHandler {
               Fix.hactl("config", "diff", "FILE")
                   .after("review the other change before you apply again");
           answer(
-              number,
-              ApiReply.failed(Kind.CONFLICT, RequestError.CONFIGURATION_CONFLICT, message, compare),
-              out);
+              number, ApiReply.failed(RequestError.CONFIGURATION_CONFLICT, message, compare), out);
         } else if (r.changesJobs()
             && recording.values().stream().anyMatch(o -> o.what().changesJobs())) {
           String message = "another change of a job or volume is being recorded";
-          answer(
-              number,
-              ApiReply.failed(Kind.CONFLICT, RequestError.CLUSTER_STATE_CHANGED, message, RETRY),
-              out);
+          answer(number, ApiReply.failed(RequestError.CLUSTER_STATE_CHANGED, message, RETRY), out);
         } else if (r.entries().isEmpty()) {
           write(number, lane, r.answer().apply(feed.cursor(), record), out);
         } else {
@@ -323,7 +307,6 @@ public final class ApiHandler {
       answer(
           what.number(),
           ApiReply.failed(
-              Kind.NO_QUORUM,
               RequestError.REQUEST_NOT_COMMITTED,
               "the request may not have been recorded: " + why,
               CHECK_RESULT),
@@ -392,7 +375,6 @@ public final class ApiHandler {
         answer(
             what.number(),
             ApiReply.failed(
-                Kind.NO_QUORUM,
                 RequestError.REQUEST_NOT_COMMITTED,
                 "the request may not have been recorded: the leader changed",
                 CHECK_RESULT),

@@ -1,6 +1,5 @@
 package ha.daemon.api;
 
-import ha.api.ApiError;
 import ha.api.Endpoint;
 import ha.api.Queries;
 import ha.api.QueryString;
@@ -187,16 +186,10 @@ public final class ApiRoute<Q extends Record> {
     } catch (IllegalArgumentException e) {
       return ApiReply.malformed(e);
     } catch (IOException e) {
-      return ApiReply.failed(
-          ApiError.Kind.REFUSED,
-          VolumeError.VOLUME_HOST_UNSUITABLE,
-          String.valueOf(e.getMessage()));
+      return ApiReply.failed(VolumeError.VOLUME_HOST_UNSUITABLE, String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
       return ApiReply.failed(
-          ApiError.Kind.TIMED_OUT,
-          RequestError.DAEMON_TIMEOUT,
-          "the daemon is shutting down",
-          Fix.hactl("status"));
+          RequestError.DAEMON_TIMEOUT, "the daemon is shutting down", Fix.hactl("status"));
     }
   }
 }

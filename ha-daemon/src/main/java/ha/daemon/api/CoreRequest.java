@@ -48,8 +48,6 @@ import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.plan.Plan;
 import ha.vm.image.ImageLibrary;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,16 +90,8 @@ record CoreRequest<Q extends Record>(
       return new CallResult.Answered(ApiReply.malformed(e));
     } catch (RuntimeException | StackOverflowError e) {
       // A bug in a query or simulation must not terminate the daemon.
-      StringWriter stack = new StringWriter();
-      e.printStackTrace(new PrintWriter(stack));
-      String message = "internal error; nothing was changed: " + e;
-      return new CallResult.Answered(
-          ApiReply.failed(
-              Kind.INTERNAL,
-              RequestError.INTERNAL_ERROR,
-              message,
-              Fix.run("journalctl", "-u", "had")),
-          Optional.of("Bug in " + raw.method() + " " + raw.path() + ": " + stack));
+      return CallResult.bug(
+          raw.method() + " " + raw.path(), "internal error; nothing was changed", e);
     }
   }
 
@@ -160,8 +150,7 @@ record CoreRequest<Q extends Record>(
   }
 
   static Refusal noNode(NodeName node) {
-    return new Refusal(
-        Kind.NOT_FOUND, RequestError.NO_SUCH_NODE, "no node '" + node + "'", Fix.hactl("status"));
+    return new Refusal(RequestError.NO_SUCH_NODE, "no node '" + node + "'", Fix.hactl("status"));
   }
 
   /** The configuration, if it contains the node. */
@@ -181,7 +170,6 @@ record CoreRequest<Q extends Record>(
     Refusal missing =
         number.isPresent()
             ? new Refusal(
-                Kind.NOT_FOUND,
                 RequestError.NO_SUCH_REVISION,
                 "revision " + wanted + " does not exist or is no longer kept",
                 Fix.hactl("config", "history"))

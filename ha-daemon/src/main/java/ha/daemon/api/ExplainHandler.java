@@ -158,7 +158,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
     if (!known.contains(name)) {
       String unknown = "there is no resource or node '" + name + "'";
       return new Refusal(
-          ApiError.of(Kind.NOT_FOUND, RequestError.NO_SUCH_NAME, unknown, Fix.hactl("status"))
+          ApiError.of(RequestError.NO_SUCH_NAME, unknown, Fix.hactl("status"))
               .at("", Phrases.perhaps(name, known)));
     }
     Set<NodeName> awaited = situation.leading().orElseThrow(situation::noLeader).waitingFor();

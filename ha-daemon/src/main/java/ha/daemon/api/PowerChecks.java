@@ -61,7 +61,6 @@ final class PowerChecks {
             .map(text -> "; it may have continued alone: " + text)
             .orElse("");
     return ApiError.of(
-        ApiError.Kind.REFUSED,
         RequestError.NODE_NOT_OFF,
         node + " is not off: its fence device reports that it is powered on" + loss,
         Fix.advice(

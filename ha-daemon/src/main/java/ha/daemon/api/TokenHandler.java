@@ -1,7 +1,6 @@
 package ha.daemon.api;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.ConsoleMessages.ConsoleSetting;
 import ha.api.ConsoleMessages.ConsoleSwitch;
 import ha.api.ConsoleMessages.TokenCreation;
@@ -74,7 +73,6 @@ record TokenHandler(ApiView view) {
     Optional<ApiToken> former = access.named(name);
     if (former.filter(token -> !token.hasExpired(view.at())).isPresent()) {
       throw new Refusal(
-          Kind.CONFLICT,
           DaemonError.TOKEN_EXISTS,
           "a token named '" + name + "' already exists",
           Fix.advice("choose another name"),
@@ -83,7 +81,6 @@ record TokenHandler(ApiView view) {
     require(access.withId(request.id()).isEmpty(), "another token has this ID; use a new secret");
     if (former.isEmpty() && access.tokens().size() >= MAX_TOKENS) {
       throw new Refusal(
-          Kind.REFUSED,
           DaemonError.TOO_MANY_TOKENS,
           "the cluster already has the maximum of " + MAX_TOKENS + " tokens",
           LIST.after("revoke an expired or unused token; to find one, run"));
@@ -108,9 +105,8 @@ record TokenHandler(ApiView view) {
     ApiToken token =
         access
             .named(request.name())
-            .orElseThrow(() ->
-                new Refusal(
-                    Kind.NOT_FOUND, DaemonError.NO_SUCH_TOKEN, "no token has this name", LIST));
+            .orElseThrow(
+                () -> new Refusal(DaemonError.NO_SUCH_TOKEN, "no token has this name", LIST));
     return commit(
         new ConsoleChange.RemoveToken(token.name()), author, request.reason(), TokenInfo.of(token));
   }
@@ -123,7 +119,7 @@ record TokenHandler(ApiView view) {
   private static void require(boolean valid, String message) throws Refusal {
     if (!valid) {
       throw new Refusal(
-          Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.hactl("help", "token", "create"));
+          RequestError.INVALID_ARGUMENT, message, Fix.hactl("help", "token", "create"));
     }
   }
 }

@@ -35,21 +35,9 @@ public record ApiCall(
     Optional<String> browser,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<AccessRole> tokenRole) {
 
-  /** A call of a Unix user. */
-  public ApiCall(
-      String method,
-      String path,
-      String query,
-      String body,
-      String author,
-      Optional<List<String>> groups,
-      Optional<String> browser) {
-    this(method, path, query, body, author, groups, browser, Optional.empty());
-  }
-
   /** A call with full privileges. */
   public ApiCall(String method, String path, String query, String body, String author) {
-    this(method, path, query, body, author, Optional.empty(), Optional.empty());
+    this(method, path, query, body, author, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** A daemon's call without a query string. */

@@ -3,6 +3,7 @@ package ha.daemon.call;
 import ha.api.ApiError;
 import ha.api.ApiJson;
 import ha.api.Refusal;
+import ha.api.RefusalCode;
 import ha.api.RequestError;
 import ha.model.json.Json;
 import ha.model.message.Coded;
@@ -27,6 +28,10 @@ public record ApiReply(int status, String body) {
   /** An error reply. */
   public static ApiReply failed(ApiError error) {
     return new ApiReply(error.kind().httpStatus(), Json.text(error));
+  }
+
+  public static ApiReply failed(RefusalCode code, String message, Fix... fixes) {
+    return failed(ApiError.of(code, message, fixes));
   }
 
   public static ApiReply failed(ApiError.Kind kind, Coded code, String message, Fix... fixes) {

@@ -37,13 +37,16 @@ public sealed interface CallResult {
 
   /** The call is answered with an internal error, and the stack trace is logged. */
   static CallResult bug(String where, Throwable cause) {
+    return bug(where, "internal error", cause);
+  }
+
+  static CallResult bug(String where, String message, Throwable cause) {
     StringWriter stack = new StringWriter();
     cause.printStackTrace(new PrintWriter(stack));
     return new Answered(
         ApiReply.failed(
-            ApiError.Kind.INTERNAL,
             RequestError.INTERNAL_ERROR,
-            "internal error: " + cause,
+            message + ": " + cause,
             Fix.run("journalctl", "-u", "had")),
         Optional.of("Bug in " + where + ": " + stack));
   }

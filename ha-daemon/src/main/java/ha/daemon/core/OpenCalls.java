@@ -1,7 +1,6 @@
 package ha.daemon.core;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.Endpoint;
 import ha.api.RequestError;
 import ha.daemon.api.AccessControl;
@@ -66,7 +65,6 @@ final class OpenCalls {
       return from.filter(node -> !call.author().endsWith("@" + node))
           .map(node ->
               ApiError.of(
-                  Kind.DENIED,
                   RequestError.PERMISSION_DENIED,
                   node + " cannot forward a request of " + call.author(),
                   Fix.hactl("status")));
@@ -146,12 +144,10 @@ final class OpenCalls {
         Fix.hactl("status").after("before you retry, check whether the request took effect");
     return call.leaderLost()
         ? ApiReply.failed(
-            Kind.NO_QUORUM,
             RequestError.LEADER_CHANGED,
             "the leader was lost while it was processing the request",
             remedy)
         : ApiReply.failed(
-            Kind.TIMED_OUT,
             RequestError.DAEMON_TIMEOUT,
             call.on() + " did not answer within " + FORWARD_TIMEOUT.toSeconds() + " s",
             remedy);

@@ -146,7 +146,6 @@ final class WitnessFilter {
         ? Optional.empty()
         : Optional.of(
             ApiError.of(
-                ApiError.Kind.DENIED,
                 RequestError.PERMISSION_DENIED,
                 witness + " is a witness, which allows only read-only commands",
                 Fix.advice("run the command on a node that is not a witness")));

@@ -215,8 +215,7 @@ public final class ApiHttpHandler {
     if (bytes > RequestMemory.NOTHING_BYTES && unreadBytes.get() > MAX_UNREAD_BYTES) {
       String message = "too many large responses are waiting to be read";
       send(
-          ApiReply.failed(
-              ApiError.Kind.TIMED_OUT, RequestError.DAEMON_BUSY, message, Fix.advice("try again")),
+          ApiReply.failed(RequestError.DAEMON_BUSY, message, Fix.advice("try again")),
           response,
           callback);
     } else {
@@ -290,18 +289,15 @@ public final class ApiHttpHandler {
     return switch (cause) {
       case TimeoutException ignored ->
           ApiReply.failed(
-              ApiError.Kind.TIMED_OUT,
               RequestError.DAEMON_TIMEOUT,
               "the daemon did not respond in time",
               Fix.hactl("status"));
       case Refusal e -> ApiReply.failed(e.error());
       case IOException e ->
-          ApiReply.failed(
-              ApiError.Kind.USAGE, RequestError.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+          ApiReply.failed(RequestError.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
       case null, default -> {
         LOG.warn("an API request failed", cause);
         yield ApiReply.failed(
-            ApiError.Kind.INTERNAL,
             RequestError.INTERNAL_ERROR,
             "the daemon could not process this request; see its log",
             Fix.run("journalctl", "-u", "had"));

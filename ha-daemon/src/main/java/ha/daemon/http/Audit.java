@@ -238,7 +238,6 @@ public final class Audit implements AutoCloseable {
             return ApiReply.ok(page(QueryString.read(call.query(), Queries.OfAudit.class)));
           } catch (IOException e) {
             return ApiReply.failed(
-                ApiError.Kind.INTERNAL,
                 DaemonError.NODE_FILE_ERROR,
                 "cannot read the audit log: " + e,
                 Fix.run("journalctl", "-u", "had"));

@@ -217,7 +217,7 @@ final class ConsoleHandler extends Handler.Abstract {
   private Pass authenticate(Optional<String> bearer, String browser) throws Refusal {
     if (bearer.isEmpty()) {
       String message = "you are not logged in, or your session has ended";
-      throw new Refusal(Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, message, NEW_LINK);
+      throw new Refusal(DaemonError.CONSOLE_LOGIN_REQUIRED, message, NEW_LINK);
     }
     ApiToken token = verify(bearer.get(), browser, "use token");
     Pass pass = Pass.bearing(token);
@@ -310,7 +310,6 @@ final class ConsoleHandler extends Handler.Abstract {
         .thenApply(call -> {
           backend.audit().atTheDoor(call, route, Optional.of(message));
           return ApiReply.failed(
-              Kind.DENIED,
               DaemonError.CONSOLE_FOREIGN_REQUEST,
               message,
               Fix.advice("send the header " + HEADER + ": 1"));

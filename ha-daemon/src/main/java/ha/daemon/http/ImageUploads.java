@@ -137,7 +137,6 @@ final class ImageUploads {
     } catch (IOException e) {
       LOG.warn("an upload by {} failed: {}", caller.author(), e.getMessage());
       return ApiReply.failed(
-          Kind.REFUSED,
           VolumeError.IMAGE_UPLOAD_FAILED,
           "the upload to %s failed, and nothing was stored: %s".formatted(node, e.getMessage()),
           Fix.advice("fix the cause, and upload the file again"));

@@ -1,6 +1,5 @@
 package ha.daemon.http;
 
-import ha.api.ApiError;
 import ha.api.RequestError;
 import ha.daemon.call.ApiReply;
 import ha.model.message.Fix;
@@ -85,10 +84,7 @@ final class LimitedConnector extends UnixDomainServerConnector {
   private static void refuse(SocketChannel channel, String message) {
     ApiReply reply =
         ApiReply.failed(
-            ApiError.Kind.TIMED_OUT,
-            RequestError.DAEMON_BUSY,
-            message,
-            Fix.advice("close unused connections and retry"));
+            RequestError.DAEMON_BUSY, message, Fix.advice("close unused connections and retry"));
     String response =
         "HTTP/1.1 "
             + reply.status()

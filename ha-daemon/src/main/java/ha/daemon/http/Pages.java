@@ -1,6 +1,5 @@
 package ha.daemon.http;
 
-import ha.api.ApiError;
 import ha.api.RequestError;
 import ha.daemon.call.ApiReply;
 import ha.model.message.Fix;
@@ -59,10 +58,7 @@ final class Pages {
     if (file == null) {
       ApiHttpHandler.send(
           ApiReply.failed(
-              ApiError.Kind.NOT_FOUND,
-              RequestError.NO_SUCH_ENDPOINT,
-              "no such page",
-              Fix.advice("open the start page, /")),
+              RequestError.NO_SUCH_ENDPOINT, "no such page", Fix.advice("open the start page, /")),
           response,
           callback);
       return;

@@ -194,7 +194,6 @@ final class SerialConsoles {
       return stream;
     } catch (IOException e) {
       throw new Refusal(
-          ApiError.Kind.INTERNAL,
           RequestError.INTERNAL_ERROR,
           "cannot open the " + key.kind().text + ": " + e.getMessage(),
           Fix.hactl("vm", "console", key.vm()));

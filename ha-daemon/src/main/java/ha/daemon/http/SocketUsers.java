@@ -1,6 +1,5 @@
 package ha.daemon.http;
 
-import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.daemon.call.DaemonError;
 import ha.model.message.Fix;
@@ -130,7 +129,6 @@ final class SocketUsers {
   /** The error for a caller whose name or groups could not be looked up in time. */
   static Refusal directoryTimeout(Duration timeout) {
     return new Refusal(
-        ApiError.Kind.TIMED_OUT,
         DaemonError.USER_LOOKUP_TIMEOUT,
         "the user directory (such as LDAP) did not respond within "
             + timeout.toSeconds()

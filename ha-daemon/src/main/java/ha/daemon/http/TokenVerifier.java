@@ -1,6 +1,5 @@
 package ha.daemon.http;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.TokenSecret;
 import ha.daemon.call.DaemonError;
@@ -73,18 +72,15 @@ final class TokenVerifier {
     Attempter who = new Attempter(address, named.map(ApiToken::id).orElse(""));
     if (failures.add(who, token.isPresent() ? 0 : 1, now) >= MAX_FAILURES) {
       throw new Refusal(
-          Kind.TOO_MANY_ATTEMPTS,
           DaemonError.TOO_MANY_LOGIN_ATTEMPTS,
           "too many login attempts from " + address + " have failed",
           Fix.advice("check the token, and try again in one minute"));
     }
     if (token.isEmpty()) {
-      throw new Refusal(
-          Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, whyInvalid(text.strip()), NEW_LOGIN);
+      throw new Refusal(DaemonError.CONSOLE_LOGIN_REQUIRED, whyInvalid(text.strip()), NEW_LOGIN);
     }
     if (token.get().hasExpired(now)) {
       throw new Refusal(
-          Kind.NO_SESSION,
           DaemonError.TOKEN_EXPIRED,
           "the token " + token.get().name() + " expired at " + token.get().expires(),
           Fix.advice("ask an administrator for a new token"),

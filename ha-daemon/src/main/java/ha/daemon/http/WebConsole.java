@@ -1,6 +1,5 @@
 package ha.daemon.http;
 
-import ha.api.ApiError.Kind;
 import ha.api.ConsoleClosed;
 import ha.api.ConsoleLink;
 import ha.api.ConsoleMessages.NodeConsole;
@@ -128,7 +127,6 @@ public final class WebConsole implements AutoCloseable {
   private ApiReply link(ApiCall call) {
     if (config.opening() == NodeConfig.Opening.NEVER) {
       return ApiReply.failed(
-          Kind.REFUSED,
           DaemonError.CONSOLE_UNAVAILABLE,
           backend.node() + " has no console: " + NEVER,
           Fix.advice("use another node, or remove that line and restart the daemon"));
@@ -153,7 +151,6 @@ public final class WebConsole implements AutoCloseable {
       return ApiReply.malformed(e);
     } catch (IOException e) {
       return ApiReply.failed(
-          Kind.REFUSED,
           DaemonError.CONSOLE_UNAVAILABLE,
           "the console of " + backend.node() + " cannot be started: " + e.getMessage(),
           Fix.advice("fix the cause and try again; restart the daemon if you change had.yaml"));

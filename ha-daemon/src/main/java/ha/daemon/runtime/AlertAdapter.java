@@ -1,7 +1,6 @@
 package ha.daemon.runtime;
 
 import ha.api.AlertRelay;
-import ha.api.ApiError;
 import ha.api.Mailboxes;
 import ha.api.NodeAlerts;
 import ha.api.Refusal;
@@ -118,7 +117,6 @@ final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
   private Alerting configured() throws Refusal {
     if (definitions.alerts().isEmpty()) {
       throw new Refusal(
-          ApiError.Kind.NOT_FOUND,
           DaemonError.NO_SUCH_RECIPIENT,
           "no alert recipients are configured",
           Fix.hactl("config", "edit")

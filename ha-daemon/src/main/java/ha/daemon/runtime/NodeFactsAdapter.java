@@ -1,6 +1,5 @@
 package ha.daemon.runtime;
 
-import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.Here;
 import ha.api.NodeCheckup;
@@ -59,8 +58,7 @@ final class NodeFactsAdapter implements LocalHandlers.HostCalls, AutoCloseable {
   /** The time allowed for the round trip to another node. */
   private static final Duration TRANSIT = Duration.ofMillis(500);
 
-  private static final ApiReply SILENT =
-      ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "no answer");
+  private static final ApiReply SILENT = ApiReply.failed(RequestError.DAEMON_TIMEOUT, "no answer");
 
   private final NodeConfig config;
   private final BlackBox blackBox;
@@ -118,7 +116,6 @@ final class NodeFactsAdapter implements LocalHandlers.HostCalls, AutoCloseable {
       };
     } catch (RuntimeException e) {
       return ApiReply.failed(
-          ApiError.Kind.INTERNAL,
           RequestError.INTERNAL_ERROR,
           "cannot collect the node's information: " + e,
           Fix.run("journalctl", "-u", "had"));
@@ -148,7 +145,6 @@ final class NodeFactsAdapter implements LocalHandlers.HostCalls, AutoCloseable {
       return ApiReply.ok(new Here(config.node()));
     } catch (IOException e) {
       return ApiReply.failed(
-          ApiError.Kind.REFUSED,
           DaemonError.DAEMON_RESTART_FAILED,
           config.node() + " cannot restart its daemon: " + e.getMessage(),
           Fix.run("systemctl", "restart", "had").after("on that node, run"));

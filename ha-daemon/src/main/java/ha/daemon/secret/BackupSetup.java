@@ -108,8 +108,7 @@ public final class BackupSetup {
   private CredentialReceipt ask(NodeName node, CredentialOffer offer, String author)
       throws Refusal {
     ApiReply silent =
-        ApiReply.failed(
-            Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "no answer", Fix.hactl("status"));
+        ApiReply.failed(RequestError.DAEMON_TIMEOUT, "no answer", Fix.hactl("status"));
     try {
       return api.apply(ApiCall.toNode(node, Endpoints.NODE_BACKUP_CREDENTIALS, offer, author))
           .completeOnTimeout(silent, NODE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)

@@ -1,6 +1,5 @@
 package ha.daemon.secret;
 
-import ha.api.ApiError.Kind;
 import ha.api.KeyRenewal;
 import ha.api.KeyRenewed;
 import ha.api.Refusal;
@@ -36,7 +35,6 @@ record KeyChange(NodeRequests nodes) {
     // A node that has rejoined has only the old key, and deleting that key would cut it off.
     if (!present(wanted).equals(present)) {
       throw new Refusal(
-          Kind.CONFLICT,
           DaemonError.KEY_ROTATION_INCOMPLETE,
           "the cluster's nodes changed during the rotation",
           AGAIN);

@@ -1,6 +1,5 @@
 package ha.daemon.secret;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.daemon.call.DaemonError;
 import ha.membership.links.KeyRing;
@@ -49,7 +48,6 @@ public final class LocalClusterKeys {
   synchronized List<String> names() throws Refusal {
     if (store.previous().isPresent()) {
       throw new Refusal(
-          Kind.REFUSED,
           DaemonError.KEY_FILE_CONFLICT,
           "had.yaml keeps " + store.previous().get() + " accepted",
           Fix.advice(
@@ -58,7 +56,6 @@ public final class LocalClusterKeys {
     try {
       if (!used.names().contains(store.read().names().getFirst())) {
         throw new Refusal(
-            Kind.REFUSED,
             DaemonError.KEY_FILE_CONFLICT,
             "the key file was changed after the daemon started on that node",
             Fix.advice("restore the cluster key, or restart the daemon on that node"));
@@ -101,6 +98,6 @@ public final class LocalClusterKeys {
   }
 
   private static Refusal failed(LinksException e) {
-    return new Refusal(Kind.INTERNAL, DaemonError.NODE_FILE_ERROR, String.valueOf(e.getMessage()));
+    return new Refusal(DaemonError.NODE_FILE_ERROR, String.valueOf(e.getMessage()));
   }
 }

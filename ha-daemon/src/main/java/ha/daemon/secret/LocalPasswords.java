@@ -44,7 +44,6 @@ record LocalPasswords(FenceDevices devices) {
     List<DeviceId> sharing = sharing(device).stream().map(d -> d.definition().id()).toList();
     if (alone && sharing.size() > 1) {
       throw new Refusal(
-          Kind.REFUSED,
           DaemonError.PASSWORD_CHANGE_UNSUPPORTED,
           "the devices " + sharing + " share one password file, " + device.files().file(),
           Fix.advice(
@@ -138,12 +137,10 @@ record LocalPasswords(FenceDevices devices) {
     try {
       change.make();
     } catch (SecretFile.Unusable e) {
-      throw new Refusal(Kind.USAGE, RequestError.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+      throw new Refusal(RequestError.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw new Refusal(
-          Kind.INTERNAL,
-          DaemonError.NODE_FILE_ERROR,
-          "the password cannot be written: " + e.getMessage());
+          DaemonError.NODE_FILE_ERROR, "the password cannot be written: " + e.getMessage());
     }
   }
 
@@ -159,15 +156,11 @@ record LocalPasswords(FenceDevices devices) {
     FenceDeviceDefinition definition = definitions().fenceDevices().get(id);
     if (definition == null) {
       throw new Refusal(
-          Kind.NOT_FOUND,
-          RequestError.NO_SUCH_DEVICE,
-          "no fence device '" + id + "'",
-          Fix.hactl("config", "show"));
+          RequestError.NO_SUCH_DEVICE, "no fence device '" + id + "'", Fix.hactl("config", "show"));
     }
     return known(definition)
         .orElseThrow(() ->
             new Refusal(
-                Kind.REFUSED,
                 DaemonError.PASSWORD_CHANGE_UNSUPPORTED,
                 "the configuration of " + id + " has no 'password-file' key"));
   }
@@ -193,7 +186,6 @@ record LocalPasswords(FenceDevices devices) {
         .findFirst()
         .orElseThrow(() ->
             new Refusal(
-                Kind.REFUSED,
                 DaemonError.PASSWORD_CHANGE_UNSUPPORTED,
                 "no node uses the fence device " + id,
                 Fix.advice(

@@ -151,14 +151,12 @@ public final class NodeKeys {
     NodeKey key = new NodeKey(wanted.key());
     if (node.equals(self)) {
       throw new Refusal(
-          Kind.REFUSED,
           DaemonError.NODE_KEY_NOT_ACCEPTED,
           "this is " + node + " itself",
           Fix.advice("run the command on another node"));
     }
     if (known.nodes().isEmpty() && format < Formats.NODE_KEYS) {
       throw new Refusal(
-          Kind.REFUSED,
           DaemonError.NODE_KEY_NOT_ACCEPTED,
           self + " has not recorded any node keys yet, so there is no key to replace",
           Fix.hactl("status"));
@@ -176,9 +174,7 @@ public final class NodeKeys {
       write(next);
     } catch (IOException e) {
       throw new Refusal(
-          Kind.INTERNAL,
-          DaemonError.NODE_FILE_ERROR,
-          "cannot write " + file + ": " + e.getMessage());
+          DaemonError.NODE_FILE_ERROR, "cannot write " + file + ": " + e.getMessage());
     }
     LOG.info("{} accepted the key {} for node {}", author, key, node);
     use(next);

@@ -59,8 +59,7 @@ record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String a
 
   private ApiReply ask(ApiCall call, String who) throws Refusal {
     ApiReply silent =
-        ApiReply.failed(
-            Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "no answer", Fix.hactl("status"));
+        ApiReply.failed(RequestError.DAEMON_TIMEOUT, "no answer", Fix.hactl("status"));
     ApiReply reply =
         api.apply(call).completeOnTimeout(silent, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
     if (reply.succeeded()) {
@@ -69,7 +68,6 @@ record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String a
     ApiError error = reply.read(ApiError.class);
     throw LegacyErrors.isUnknownEndpoint(error)
         ? new Refusal(
-            Kind.REFUSED,
             RequestError.UPGRADE_REQUIRED,
             who + " runs an older version, which does not support this request",
             Fix.advice("install the same version on all nodes, and restart their daemons"))
@@ -85,8 +83,7 @@ record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String a
   static List<NodeName> takingPart(ClusterStatus status, List<NodeName> without, String secret)
       throws Refusal {
     if (!status.quorum().held()) {
-      throw new Refusal(
-          Kind.NO_QUORUM, RequestError.NO_LEADER, "the cluster has no quorum", Fix.hactl("status"));
+      throw new Refusal(RequestError.NO_LEADER, "the cluster has no quorum", Fix.hactl("status"));
     }
     List<NodeName> unknown = new ArrayList<>(without);
     List<NodeName> present = new ArrayList<>();
@@ -101,7 +98,6 @@ record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String a
             Fix.advice("remove --without " + node.name()));
       } else if (!leftOut && away) {
         throw new Refusal(
-            Kind.REFUSED,
             DaemonError.ALL_NODES_REQUIRED,
             node.name() + " is offline and would keep the old " + secret,
             Fix.advice(
@@ -113,10 +109,7 @@ record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String a
     }
     if (!unknown.isEmpty()) {
       throw new Refusal(
-          Kind.NOT_FOUND,
-          RequestError.NO_SUCH_NODE,
-          "no node '" + unknown.getFirst() + "'",
-          Fix.hactl("status"));
+          RequestError.NO_SUCH_NODE, "no node '" + unknown.getFirst() + "'", Fix.hactl("status"));
     }
     return present;
   }

@@ -72,7 +72,6 @@ record PasswordChange(NodeName self, NodeRequests nodes) {
   private List<NodeName> onlyThisNode(FencePasswordChange wanted) throws Refusal {
     if (wanted.atDevice()) {
       throw new Refusal(
-          Kind.NO_QUORUM,
           RequestError.NO_LEADER,
           "the cluster has no quorum, so --at-device would lock the other nodes out of the device",
           Fix.hactl("fence", "password", wanted.device())
@@ -107,7 +106,6 @@ record PasswordChange(NodeName self, NodeRequests nodes) {
     }
     drop(device, present);
     throw new Refusal(
-        Kind.REFUSED,
         DaemonError.PASSWORD_NOT_VERIFIED,
         device + " did not accept the new password: " + why,
         Fix.hactl("fence", "test", "NODE"));
@@ -129,7 +127,6 @@ record PasswordChange(NodeName self, NodeRequests nodes) {
     }
     drop(wanted.device(), present);
     return new Refusal(
-        Kind.REFUSED,
         DaemonError.PASSWORD_NOT_VERIFIED,
         "no node can log in to " + wanted.device() + " with this password: " + why,
         Fix.advice(

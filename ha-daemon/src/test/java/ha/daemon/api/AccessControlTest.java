@@ -64,6 +64,7 @@ final class AccessControlTest {
         "",
         user + "@alice",
         Optional.of(List.of(groups)),
+        Optional.empty(),
         Optional.empty());
   }
 

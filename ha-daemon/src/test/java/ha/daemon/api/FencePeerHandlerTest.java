@@ -14,6 +14,7 @@ import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
+import ha.daemon.controller.state.FormerConfigurations;
 import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.NodeReport;
 import ha.daemon.http.ApiServer;
@@ -133,14 +134,25 @@ final class FencePeerHandlerTest {
         Optional.of(ALICE),
         leading
             ? Optional.of(
-                new LeaderView(new Term(1), Plan.EMPTY, members, true, Set.of(), List.of()))
+                new LeaderView(
+                    new Term(1),
+                    Plan.EMPTY,
+                    members,
+                    true,
+                    Set.of(),
+                    List.of(),
+                    FormerConfigurations.NONE,
+                    Set.of()))
             : Optional.empty(),
         NodeReport.EMPTY,
         new QuorumStatus(true, 2, 2, 2, "2 nodes agree", Optional.empty()),
         new TreeMap<>(),
         new TreeMap<>(),
         Build.NEWEST,
-        MetricFacts.Counts.NONE);
+        MetricFacts.Counts.NONE,
+        List.of(),
+        Set.of(),
+        List.of());
   }
 
   private Path socket() {

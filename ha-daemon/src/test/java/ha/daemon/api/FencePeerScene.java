@@ -108,7 +108,10 @@ public abstract class FencePeerScene {
         new TreeMap<>(),
         new TreeMap<>(),
         Build.NEWEST,
-        MetricFacts.Counts.NONE);
+        MetricFacts.Counts.NONE,
+        List.of(),
+        Set.of(),
+        List.of());
   }
 
   /** The response, whether it is immediate or follows a commit. */

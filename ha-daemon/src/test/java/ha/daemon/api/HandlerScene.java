@@ -136,7 +136,10 @@ public abstract class HandlerScene {
         new TreeMap<>(),
         new TreeMap<>(),
         format,
-        MetricFacts.Counts.NONE);
+        MetricFacts.Counts.NONE,
+        List.of(),
+        Set.of(),
+        List.of());
   }
 
   protected ApiView alone() {
@@ -154,7 +157,10 @@ public abstract class HandlerScene {
         new TreeMap<>(),
         new TreeMap<>(),
         Build.NEWEST,
-        MetricFacts.Counts.NONE);
+        MetricFacts.Counts.NONE,
+        List.of(),
+        Set.of(),
+        List.of());
   }
 
   protected List<ApiEffect> call(Endpoint<?, ?> endpoint, String query, String body, ApiView s) {

@@ -207,6 +207,7 @@ class PrerequisiteChecksTest extends HandlerScene {
             body,
             user + "@alice",
             Optional.of(List.of("users")),
+            Optional.empty(),
             Optional.empty());
     ApiView s = leading();
     return considered(handler, handler.call(1, call, () -> s, NOW), s);

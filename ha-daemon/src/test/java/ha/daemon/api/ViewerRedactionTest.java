@@ -78,6 +78,7 @@ final class ViewerRedactionTest extends HandlerScene {
             "",
             user + "@alice",
             Optional.of(List.of()),
+            Optional.empty(),
             Optional.empty());
     ApiReply reply =
         reply(considered(handler, handler.call(1, call, this::leading, NOW), leading()));

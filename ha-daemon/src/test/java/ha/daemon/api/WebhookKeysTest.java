@@ -40,15 +40,16 @@ class WebhookKeysTest extends HandlerScene {
   void theyAreRefusedUntilAllDaemonsKnowThem() {
     for (String keys : List.of("format: json", "template: '{}'", "headers: {A: b}")) {
       assertThat(error(apply(keys, 4)).message())
-          .contains("'" + keys.substring(0, keys.indexOf(':')) + "' is not supported until every node runs a newer version");
+          .contains(
+              "'"
+                  + keys.substring(0, keys.indexOf(':'))
+                  + "' is not supported until every node runs a newer version");
     }
-    assertThat(apply("format: slack", 5).getFirst())
-        .isInstanceOf(ApiEffect.Commit.class);
+    assertThat(apply("format: slack", 5).getFirst()).isInstanceOf(ApiEffect.Commit.class);
   }
 
   @Test
   void aPlainWebhookIsAcceptedDuringAnUpgrade() {
-    assertThat(apply("token-file: a", 4).getFirst())
-        .isInstanceOf(ApiEffect.Commit.class);
+    assertThat(apply("token-file: a", 4).getFirst()).isInstanceOf(ApiEffect.Commit.class);
   }
 }

@@ -30,6 +30,7 @@ import ha.policy.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -178,6 +179,9 @@ final class EvacuationScene {
         links,
         new TreeMap<>(),
         Build.NEWEST,
-        MetricFacts.Counts.NONE);
+        MetricFacts.Counts.NONE,
+        List.of(),
+        Set.of(),
+        List.of());
   }
 }

@@ -132,7 +132,8 @@ final class AccessTest {
             asked.body(),
             who + "@" + at,
             who.equals("root") ? Optional.empty() : Optional.of(List.of(who)),
-            inBrowser ? Optional.of("192.0.2.1") : Optional.empty());
+            inBrowser ? Optional.of("192.0.2.1") : Optional.empty(),
+            Optional.empty());
     List<ApiReply> replies =
         way == Way.PASSED_ON
             ? bus.passedOn(at, bus.leader(), Json.read(Json.text(call), ApiCall.class))

@@ -187,6 +187,7 @@ final class GeneratedRequestsTest {
                       false,
                       Optional.empty(),
                       new TreeMap<>(),
+                      Optional.empty(),
                       Optional.empty()))
               .toList();
       var target =
@@ -264,7 +265,8 @@ final class GeneratedRequestsTest {
               get ? "" : json.body(endpoint.request()),
               user + "@" + at,
               user.equals("root") ? Optional.empty() : Optional.of(List.of(user)),
-              random.nextInt(10) == 0 ? Optional.of("192.0.2.1") : Optional.empty());
+              random.nextInt(10) == 0 ? Optional.of("192.0.2.1") : Optional.empty(),
+              Optional.empty());
       last = call + " " + start(call.query()) + " " + start(call.body());
       Term term = bus.core(at).controller().term();
       boolean outOfBounds = Routes.sizeError(call).or(call::boundsError).isPresent();

@@ -145,6 +145,7 @@ abstract class ConsoleScene {
             "{}",
             user + "@alice",
             Optional.of(List.of()),
+            Optional.empty(),
             Optional.empty()));
   }
 

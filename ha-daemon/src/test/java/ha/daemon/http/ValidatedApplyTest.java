@@ -37,7 +37,9 @@ final class ValidatedApplyTest {
             "",
             PlanSummary.EMPTY,
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            List.of(),
+            List.of());
     String body = Json.text(new ApplyRequest("f", yaml, false, Optional.empty(), ""));
     new ValidatedApply(
             call -> {

@@ -88,6 +88,9 @@ final class Wires {
                     Optional.empty(),
                     List.of(),
                     Optional.empty(),
+                    Optional.empty(),
+                    new TreeMap<>(),
+                    Optional.empty(),
                     Optional.empty()))
             .toList();
     return new ClusterStatus(
@@ -106,6 +109,9 @@ final class Wires {
         List.of(),
         List.of(),
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        List.of());
   }
 }

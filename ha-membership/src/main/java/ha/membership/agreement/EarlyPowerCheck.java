@@ -17,14 +17,10 @@ import java.util.Optional;
  * for one member at a time. It stops when the member is lost anyway, and pauses before the next
  * query.
  */
-final class EarlyPowerCheck {
+record EarlyPowerCheck(AgreementState state) {
   private static final Duration AGAIN = Duration.ofMinutes(1);
 
-  private final AgreementState state;
 
-  EarlyPowerCheck(AgreementState state) {
-    this.state = state;
-  }
 
   void upkeep() {
     suspect().map(state.detector::of).ifPresent(this::ask);

@@ -12,8 +12,6 @@ public final class AutomaticWatchdogs {
 
   private AutomaticWatchdogs() {}
 
-
-
   /** The timeout in whole seconds; empty unless one of the node's fencing levels sets it. */
   public static Optional<Duration> timeout(Definitions definitions, NodeName name) {
     NodeDefinition node = definitions.nodes().get(name);

@@ -23,6 +23,4 @@ public record MigrationSettings(Optional<String> privateNetwork, Optional<Intege
   private static Optional<String> option(Definitions definitions, String name) {
     return AttributeSet.withoutRule(definitions.clusterOptions(), name);
   }
-
-  
 }

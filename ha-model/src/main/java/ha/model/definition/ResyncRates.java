@@ -16,8 +16,6 @@ public record ResyncRates(int minimum, int maximum) {
     return read(definitions::clusterOptionWithoutRule);
   }
 
-  
-
   private static ResyncRates read(UnaryOperator<String> option) {
     int maximum = Integer.parseInt(option.apply(Cluster.RESYNC_MAX_RATE));
     return new ResyncRates(

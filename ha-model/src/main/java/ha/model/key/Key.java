@@ -21,7 +21,8 @@ public record Key(
     Kind kind,
     String standard,
     String meaning,
-    String example, int since) {
+    String example,
+    int since) {
   private static final String REQUIRED = "required";
   private static final String REQUIRED_UNLESS = "(required unless ";
 

@@ -41,7 +41,8 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
   /**
    * Reads tables. {@code == NAME | EXAMPLE} starts a table. Each key has a line {@code NAME | KIND
    * | DEFAULT | MEANING | EXAMPLE}, in which the example is optional. A renamed key has {@code NAME
-   * (was RELEASED-NAME)} in the first column, which ends with {@code since FORMAT} if older daemons cannot read the key.
+   * (was RELEASED-NAME)} in the first column, which ends with {@code since FORMAT} if older daemons
+   * cannot read the key.
    *
    * @param beside a class of the package that the file belongs to
    */
@@ -67,7 +68,7 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
 
   private static Key key(List<String> row) {
     List<String> dated = split(row.getFirst(), " since ");
-List<String> names = split(dated.getFirst(), " (was ");
+    List<String> names = split(dated.getFirst(), " (was ");
     return new Key(
         names.getFirst(),
         names.getLast().replace(")", ""),
@@ -75,7 +76,8 @@ List<String> names = split(dated.getFirst(), " (was ");
         Kind.parse(row.get(1)),
         row.get(2),
         row.get(3),
-        row.size() == 4 ? "" : row.get(4), dated.size() == 1 ? 0 : Integer.parseInt(dated.getLast()));
+        row.size() == 4 ? "" : row.get(4),
+        dated.size() == 1 ? 0 : Integer.parseInt(dated.getLast()));
   }
 
   /** Without regular expressions, which would delay the start of every command. */

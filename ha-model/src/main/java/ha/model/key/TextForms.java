@@ -58,7 +58,7 @@ public final class TextForms {
     return Optional.of(Kind.Form.of(test, expected, example));
   }
 
-  private static boolean hasPrefix(String text) {
+  public static boolean hasPrefix(String text) {
     String[] parts = text.split("/", -1);
     return parts.length == 2
         && isAddress(parts[0])
@@ -67,8 +67,12 @@ public final class TextForms {
   }
 
   /** Java also accepts short forms such as 10.1, which cloud-init does not. */
-  private static boolean isAddress(String text) {
-    return text.matches("[0-9A-Fa-f:]+|[0-9.]+")
-        && (InetAddress.ofLiteral(text).getHostAddress().equals(text) || text.contains(":"));
+  public static boolean isAddress(String text) {
+    try {
+      return text.matches("[0-9A-Fa-f:]+|[0-9.]+")
+          && (InetAddress.ofLiteral(text).getHostAddress().equals(text) || text.contains(":"));
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
   }
 }

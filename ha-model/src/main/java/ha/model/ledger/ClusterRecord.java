@@ -386,4 +386,8 @@ public record ClusterRecord(
     return override("maintenance").isPresent()
         || AttributeSet.says(definitions.clusterOptions(), OptionNames.Cluster.MAINTENANCE, "true");
   }
+
+  public Stream<Job> activeJobs() {
+    return jobs.stream().filter(job -> job.state().isActive());
+  }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -133,6 +134,13 @@ public record ManagedVolume(
     }
   }
 
+  /**
+   * DRBD 8.4 uses the end of a disk for 36 KiB of metadata, and a 4 KiB bitmap block per 128 MiB.
+   */
+  public static long deviceBytes(long backingBytes) {
+    return backingBytes - 36 * 1024 - Math.ceilDiv(backingBytes, 128L << 20) * 4096;
+  }
+
   public String device() {
     return "/dev/drbd" + minor;
   }
@@ -197,22 +205,11 @@ public record ManagedVolume(
   /** Adds or replaces a disk. The inverse of {@link #disk}. */
   public ManagedVolume withDisk(int number, ManagedVolume disk) {
     if (number == 0) {
-      return new ManagedVolume(
-          name,
-          id,
-          disk.bytes,
-          disk.backingBytes,
-          minor,
-          port,
-          disk.replicas,
-          fileSystem,
-          complete,
-          verify,
-          seed,
-          extraDisks,
-          oldReplicaOf,
-          snapshots,
-          halfWritten);
+      return changed(copy -> {
+        copy.bytes = disk.bytes;
+        copy.backingBytes = disk.backingBytes;
+        copy.replicas = disk.replicas;
+      });
     }
     List<ExtraDisk> all = new ArrayList<>(keepingDisks(other -> other != number).extraDisks);
     all.add(
@@ -226,22 +223,7 @@ public record ManagedVolume(
   }
 
   private ManagedVolume withExtraDisks(List<ExtraDisk> value) {
-    return new ManagedVolume(
-        name,
-        id,
-        bytes,
-        backingBytes,
-        minor,
-        port,
-        replicas,
-        fileSystem,
-        complete,
-        verify,
-        seed,
-        value,
-        oldReplicaOf,
-        snapshots,
-        halfWritten);
+    return changed(copy -> copy.extraDisks = value);
   }
 
   public List<NodeName> nodes() {
@@ -279,22 +261,10 @@ public record ManagedVolume(
   }
 
   public ManagedVolume withSize(long usable, long backing) {
-    return new ManagedVolume(
-        name,
-        id,
-        usable,
-        backing,
-        minor,
-        port,
-        replicas,
-        fileSystem,
-        complete,
-        verify,
-        seed,
-        extraDisks,
-        oldReplicaOf,
-        snapshots,
-        halfWritten);
+    return changed(copy -> {
+      copy.bytes = usable;
+      copy.backingBytes = backing;
+    });
   }
 
   /** Adds the replica of disk 0, or replaces the one on its node. */
@@ -320,79 +290,19 @@ public record ManagedVolume(
   }
 
   private ManagedVolume withReplicas(List<Backing> all) {
-    return new ManagedVolume(
-        name,
-        id,
-        bytes,
-        backingBytes,
-        minor,
-        port,
-        all,
-        fileSystem,
-        complete,
-        verify,
-        seed,
-        extraDisks,
-        oldReplicaOf,
-        snapshots,
-        halfWritten);
+    return changed(copy -> copy.replicas = all);
   }
 
   public ManagedVolume with(VerifyState state) {
-    return new ManagedVolume(
-        name,
-        id,
-        bytes,
-        backingBytes,
-        minor,
-        port,
-        replicas,
-        fileSystem,
-        complete,
-        state,
-        seed,
-        extraDisks,
-        oldReplicaOf,
-        snapshots,
-        halfWritten);
+    return changed(copy -> copy.verify = state);
   }
 
   public ManagedVolume withSeed(Optional<CloudInitSeed> value) {
-    return new ManagedVolume(
-        name,
-        id,
-        bytes,
-        backingBytes,
-        minor,
-        port,
-        replicas,
-        fileSystem,
-        complete,
-        verify,
-        value,
-        extraDisks,
-        oldReplicaOf,
-        snapshots,
-        halfWritten);
+    return changed(copy -> copy.seed = value);
   }
 
   public ManagedVolume withComplete(boolean value) {
-    return new ManagedVolume(
-        name,
-        id,
-        bytes,
-        backingBytes,
-        minor,
-        port,
-        replicas,
-        fileSystem,
-        value,
-        verify,
-        seed,
-        extraDisks,
-        oldReplicaOf,
-        snapshots,
-        halfWritten);
+    return changed(copy -> copy.complete = value);
   }
 
   public Optional<VolumeSnapshot> snapshot(String snapshot) {
@@ -400,30 +310,11 @@ public record ManagedVolume(
   }
 
   public ManagedVolume withSnapshots(List<VolumeSnapshot> value) {
-    return with(value, halfWritten);
+    return changed(copy -> copy.snapshots = value);
   }
 
   public ManagedVolume withHalfWritten(Optional<String> value) {
-    return with(snapshots, value);
-  }
-
-  private ManagedVolume with(List<VolumeSnapshot> named, Optional<String> writer) {
-    return new ManagedVolume(
-        name,
-        id,
-        bytes,
-        backingBytes,
-        minor,
-        port,
-        replicas,
-        fileSystem,
-        complete,
-        verify,
-        seed,
-        extraDisks,
-        oldReplicaOf,
-        named,
-        writer);
+    return changed(copy -> copy.halfWritten = value);
   }
 
   public boolean isSingle() {
@@ -447,21 +338,48 @@ public record ManagedVolume(
   }
 
   private ManagedVolume renamed(ResourceId next, Optional<ResourceId> former) {
+    return changed(copy -> {
+      copy.name = next;
+      copy.complete = false;
+      copy.verify = VerifyState.NONE;
+      copy.oldReplicaOf = former;
+      copy.snapshots = List.of();
+      copy.halfWritten = Optional.empty();
+    });
+  }
+
+  private ManagedVolume changed(Consumer<VolumeCopy> change) {
+    VolumeCopy copy = new VolumeCopy();
+    change.accept(copy);
     return new ManagedVolume(
-        next,
+        copy.name,
         id,
-        bytes,
-        backingBytes,
+        copy.bytes,
+        copy.backingBytes,
         minor,
         port,
-        replicas,
+        copy.replicas,
         fileSystem,
-        false,
-        VerifyState.NONE,
-        seed,
-        extraDisks,
-        former,
-        List.of(),
-        Optional.empty());
+        copy.complete,
+        copy.verify,
+        copy.seed,
+        copy.extraDisks,
+        copy.oldReplicaOf,
+        copy.snapshots,
+        copy.halfWritten);
+  }
+
+  private final class VolumeCopy {
+    ResourceId name = name();
+    long bytes = bytes();
+    long backingBytes = backingBytes();
+    List<Backing> replicas = replicas();
+    boolean complete = complete();
+    VerifyState verify = verify();
+    Optional<CloudInitSeed> seed = seed();
+    List<ExtraDisk> extraDisks = extraDisks();
+    Optional<ResourceId> oldReplicaOf = oldReplicaOf();
+    List<VolumeSnapshot> snapshots = snapshots();
+    Optional<String> halfWritten = halfWritten();
   }
 }

@@ -1,8 +1,8 @@
 package ha.model.yaml;
-import ha.model.key.Key;
 
 import ha.model.definition.Definitions;
 import ha.model.definition.SourcePosition;
+import ha.model.key.Key;
 import ha.model.limit.Bounds;
 import ha.model.system.TextFile;
 import ha.model.system.TextFile.NotText;
@@ -76,12 +76,16 @@ public final class YamlReader {
    * An error for each part of a valid configuration that a daemon of format 4 or older cannot read.
    * The cluster must refuse the configuration if there is one and it still has such daemons.
    */
-  public static List<Finding> errorsBeforeUpgrade(String fileLabel, String text) { return findingsIn(fileLabel, text).errorsBeforeUpgrade(); }
+  public static List<Finding> errorsBeforeUpgrade(String fileLabel, String text) {
+    return findingsIn(fileLabel, text).errorsBeforeUpgrade();
+  }
 
-/** A key of the configuration that a daemon of this format cannot read. */
-public static Optional<Key> keyNewerThan(int format, String text) { return findingsIn("cluster.yaml", text).keyNewerThan(format); }
+  /** A key of the configuration that a daemon of this format cannot read. */
+  public static Optional<Key> keyNewerThan(int format, String text) {
+    return findingsIn("cluster.yaml", text).keyNewerThan(format);
+  }
 
-private static Findings findingsIn(String fileLabel, String text) {
+  private static Findings findingsIn(String fileLabel, String text) {
     Findings findings = new Findings();
     if (text.length() <= LONGEST) {
       var _ = new YamlReader().definitions(fileLabel, text, findings);

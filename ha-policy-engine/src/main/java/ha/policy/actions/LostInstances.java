@@ -13,16 +13,8 @@ import java.util.stream.Collectors;
  * Counts clone instances that may be active on lost, unfenceable nodes against the clone's limits,
  * so that too many instances are never started or promoted.
  */
-final class LostInstances {
-  private final ActionGraph graph;
-  private final List<Node> lost;
-  private final Reason obstacle;
+record LostInstances(ActionGraph graph, List<Node> lost, Reason obstacle) {
 
-  private LostInstances(ActionGraph graph, List<Node> lost, Reason obstacle) {
-    this.graph = graph;
-    this.lost = lost;
-    this.obstacle = obstacle;
-  }
 
   /**
    * Forbids starts and promotions that would exceed the limits.

@@ -20,12 +20,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Explains insufficient capacity: the node's total and the resources that use it. */
-final class CapacityExplainer {
-  private final PlanFacts known;
+record CapacityExplainer(PlanFacts known) {
 
-  CapacityExplainer(PlanFacts known) {
-    this.known = known;
-  }
 
   Cause cause(Reason reason, ResourceId resource, NodeName node) {
     SortedMap<String, String> needed = needs(resource);

@@ -10,12 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds the other resource in a colocation or ordering constraint. */
-final class ConstraintPartners {
-  private final PlanFacts known;
+record ConstraintPartners(PlanFacts known) {
 
-  ConstraintPartners(PlanFacts known) {
-    this.known = known;
-  }
 
   /** The resource on which {@code mine} depends by the reason's constraint. */
   Optional<ResourceId> of(Reason reason, ResourceId mine) {

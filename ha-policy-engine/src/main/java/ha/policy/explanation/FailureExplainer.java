@@ -23,12 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Explains bans caused by failures, and their remedies. */
-final class FailureExplainer {
-  private final PlanFacts known;
+record FailureExplainer(PlanFacts known) {
 
-  FailureExplainer(PlanFacts known) {
-    this.known = known;
-  }
 
   /** Explains a ban after the migration threshold was reached or a fatal failure occurred. */
   Cause tooMany(Reason reason, ResourceId resource, NodeName node) {

@@ -14,15 +14,11 @@ import ha.model.plan.Problem;
 import java.util.stream.Stream;
 
 /** Explains why a node cannot run any resource, and the remedies. */
-final class NodeStateExplainer {
+record NodeStateExplainer(PlanFacts known) {
   static final String STANDBY = "standby";
   static final String MAINTENANCE = OptionNames.Cluster.MAINTENANCE;
 
-  private final PlanFacts known;
 
-  NodeStateExplainer(PlanFacts known) {
-    this.known = known;
-  }
 
   /**
    * Omits the node's name from the text, so that nodes in the same state can be grouped.

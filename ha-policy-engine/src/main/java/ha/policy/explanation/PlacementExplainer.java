@@ -24,19 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Explains for each node whether a resource can run there. */
-final class PlacementExplainer {
+record PlacementExplainer(PlanFacts known, BanExplainer bans) {
   private static final Set<String> LEFT_ALONE =
       Set.of("maintenance", "unmanaged", "no-fence-device");
 
   private static final Comparator<Place> BEST_FIRST = Comparator.comparing(Place::verdict);
 
-  private final PlanFacts known;
-  private final BanExplainer bans;
 
-  PlacementExplainer(PlanFacts known, BanExplainer bans) {
-    this.known = known;
-    this.bans = bans;
-  }
 
   /** All nodes, the current one first. Anonymous instances share the best verdict for each node. */
   List<Place> of(List<Decision> alike) {

@@ -21,16 +21,12 @@ import java.util.regex.Pattern;
  * Generates the resources of a bundle. Each replica has a container, an optional virtual IP and, if
  * the bundle has a child, a connection. The child is cloned across the containers.
  */
-public final class BundleParts {
+public record BundleParts(Bundle bundle) {
   private static final String DEFAULT_PORT = "3121";
   private static final Pattern ADDRESS =
       Pattern.compile("(\\d{1,3}\\.\\d{1,3}\\.)(\\d{1,3})\\.(\\d{1,3})");
 
-  private final Bundle bundle;
 
-  public BundleParts(Bundle bundle) {
-    this.bundle = bundle;
-  }
 
   /** The name of the guest node in a replica's container. */
   public NodeName guest(int replica) {

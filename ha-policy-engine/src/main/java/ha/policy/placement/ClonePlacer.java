@@ -11,16 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Distributes a clone's instances. Running instances stay, and the others fill free slots. */
-final class ClonePlacer {
-  private final Placements places;
-  private final Placer placer;
-  private final PreferenceMerger merger;
+record ClonePlacer(Placements places, Placer placer, PreferenceMerger merger) {
 
-  ClonePlacer(Placements places, Placer placer, PreferenceMerger merger) {
-    this.places = places;
-    this.placer = placer;
-    this.merger = merger;
-  }
 
   void distribute(Resource clone) {
     int available = 0;

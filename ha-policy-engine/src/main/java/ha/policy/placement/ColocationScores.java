@@ -16,12 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Applies colocations to the scores of a dependent whose primary is already placed. */
-final class ColocationScores {
-  private final Placements places;
+record ColocationScores(Placements places) {
 
-  ColocationScores(Placements places) {
-    this.places = places;
-  }
 
   /** Adjusts the dependent's scores (or, if it is placed, its promotion priority). */
   void follow(Resource dependent, Colocation c) {

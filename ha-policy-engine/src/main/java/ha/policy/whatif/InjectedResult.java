@@ -24,21 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Converts a simulated operation result into a history entry. */
-final class InjectedResult {
+record InjectedResult(Injection.Result result, Primitive definition, Duration interval, Score weight) {
   private static final String MONITOR = "monitor";
 
-  private final Injection.Result result;
-  private final Primitive definition;
-  private final Duration interval;
-  private final Score weight;
 
-  private InjectedResult(
-      Injection.Result result, Primitive definition, Duration interval, Score weight) {
-    this.result = result;
-    this.definition = definition;
-    this.interval = interval;
-    this.weight = weight;
-  }
 
   /** If the resource is unknown, adds it to {@code unknown} and returns empty. */
   static Optional<InjectedResult> of(

@@ -71,8 +71,7 @@ final class SimulatedJobs implements JobEnvironment {
   @Override
   public void start(JobRequest request, Consumer<JobAnswer> accepted, Consumer<ApiError> refused) {
     if (!world.storage().acceptsScheduledJobs) {
-      refused.accept(
-          ApiError.of(ApiError.Kind.REFUSED, VolumeError.VOLUME_BUSY, "the test starts all jobs"));
+      refused.accept(ApiError.of(VolumeError.VOLUME_BUSY, "the test starts all jobs"));
       return;
     }
     var group =

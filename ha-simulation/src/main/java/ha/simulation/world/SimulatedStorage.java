@@ -180,7 +180,15 @@ public final class SimulatedStorage {
             Optional.empty(),
             Optional.of(
                 new VmHost.HypervisorFacts(
-                    List.of(), "pc-q35-7.2", List.of("qemu64"), 16 * GIB, 8 * GIB, 0)),
+                    List.of(),
+                    "pc-q35-7.2",
+                    List.of("qemu64"),
+                    16 * GIB,
+                    8 * GIB,
+                    0,
+                    List.of(),
+                    Optional.empty(),
+                    List.of())),
             List.of("br0"),
             Optional.of(new VmHost.InspectedImage(GIB, Optional.empty())),
             Optional.empty());
@@ -198,6 +206,7 @@ public final class SimulatedStorage {
         false,
         Optional.empty(),
         new TreeMap<>(),
-        Optional.of(kvm));
+        Optional.of(kvm),
+        Optional.empty());
   }
 }

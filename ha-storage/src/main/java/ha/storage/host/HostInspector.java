@@ -102,7 +102,8 @@ public final class HostInspector {
         host.read(Ocfs2Files.CLUSTER_CONF),
         new OpenDevices(host)
             .among(found(DEVICE_NODE, String.join("\n", devices)).map(Integer::valueOf).toList()),
-        vm);
+        vm,
+        Optional.empty());
   }
 
   /** {@code drbdadm dump all} fails if no resource is defined, depending on its version. */

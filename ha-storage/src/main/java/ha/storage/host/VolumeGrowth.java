@@ -25,13 +25,6 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
   private static final String ZEROED_TAG = "ha.zeroed";
   private static final long CHUNK_BYTES = 64L << 20;
 
-  /**
-   * DRBD 8.4 uses the end of a disk for 36 KiB of metadata, and a 4 KiB bitmap block per 128 MiB.
-   */
-  private static long usableBytes(long backingBytes) {
-    return backingBytes - 36 * 1024 - Math.ceilDiv(backingBytes, 128L << 20) * 4096;
-  }
-
   void zeroNewSpace() throws IOException, InterruptedException {
     ManagedVolume volume = drbd.disk();
     ManagedVolume.Backing space = replica.newSpace();
@@ -80,7 +73,7 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
     }
     if (limited) {
       limitSize();
-      zeroBeyondDevice(Math.min(before, usableBytes(after)));
+      zeroBeyondDevice(Math.min(before, ManagedVolume.deviceBytes(after)));
     }
   }
 

@@ -133,8 +133,7 @@ public final class VolumeReconciler {
   }
 
   private static Stream<Job> jobs(ClusterRecord record, ManagedVolume volume) {
-    return record.jobs().stream()
-        .filter(job -> job.state().isActive() && job.plan().uses(volume.name()));
+    return record.activeJobs().filter(job -> job.plan().uses(volume.name()));
   }
 
   private boolean inMaintenance(CoreSnapshot now, ResourceId volume) {

@@ -21,17 +21,13 @@ final class DiskRecords {
     ManagedVolume current = context.record().volume(planned.name()).orElseThrow();
     if (!planned.numbers().contains(number)) {
       return List.of(
-          recorded(context, current.keepingDisks(other -> other != number)),
-          recorded(context, current.disk(number).withComplete(false)));
+          context.recorded(current.keepingDisks(other -> other != number)),
+          context.recorded(current.disk(number).withComplete(false)));
     }
-    LedgerEntry changed = recorded(context, current.withDisk(number, planned.disk(number)));
+    LedgerEntry changed = context.recorded(current.withDisk(number, planned.disk(number)));
     return current.numbers().contains(number)
         ? List.of(changed)
         : List.of(
             changed, new VolumeChanged(context.at(), planned.diskName(number), Optional.empty()));
-  }
-
-  private static LedgerEntry recorded(JobContext context, ManagedVolume volume) {
-    return new VolumeChanged(context.at(), volume.name(), Optional.of(volume));
   }
 }

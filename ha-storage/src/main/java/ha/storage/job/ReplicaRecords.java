@@ -1,8 +1,6 @@
 package ha.storage.job;
 
-import ha.api.ApiError;
 import ha.api.Refusal;
-import ha.api.ResourceStatus;
 import ha.api.job.VolumeError;
 import ha.jobs.JobContext;
 import ha.jobs.LeaderStep;
@@ -22,14 +20,13 @@ import java.util.Optional;
 public record ReplicaRecords(JobContext context) {
   /** Only a replica that the cluster has promoted is proven to have every write (S15). */
   public void requireCurrent(ResourceId volume, NodeName node) throws Refusal {
-    if (context.state().apply(volume, node) != ResourceStatus.State.PROMOTED
+    if (!context.isPromoted(volume, node)
         || context.isMarked(volume, node)
         || context
             .replica(volume, node)
             .filter(own -> own.isUpToDate() && !own.isFrozen())
             .isEmpty()) {
       throw new Refusal(
-          ApiError.Kind.REFUSED,
           VolumeError.VOLUME_NOT_READY,
           "the replica of '" + volume + "' on " + node + " is not promoted and up to date",
           Fix.hactl("explain", volume),
@@ -49,9 +46,9 @@ public record ReplicaRecords(JobContext context) {
       }
       requireCurrent(current.name(), kept);
     }
-    List<LedgerEntry> entries = new ArrayList<>(List.of(recorded(current.onlyOn(kept))));
+    List<LedgerEntry> entries = new ArrayList<>(List.of(context.recorded(current.onlyOn(kept))));
     if (context.definitions().nodes().containsKey(absent)) {
-      entries.add(recorded(current.oldReplica(absent, job.id())));
+      entries.add(context.recorded(current.oldReplica(absent, job.id())));
     }
     return entries;
   }
@@ -77,15 +74,11 @@ public record ReplicaRecords(JobContext context) {
             new OperatorOverride.ReplicaBehind(name, node, epoch),
             job.author(),
             "the new replica on " + node + " is being synchronized"));
-    entries.add(recorded(planned));
+    entries.add(context.recorded(planned));
     entries.addAll(log.configure(new VolumeResources(context, planned).allowedOnReplicas()));
     entries.add(
         new LedgerEntry.FailuresCleared(
             context.at(), name, Optional.of(node), job.author(), job.label()));
     return entries;
-  }
-
-  private LedgerEntry recorded(ManagedVolume volume) {
-    return new LedgerEntry.VolumeChanged(context.at(), volume.name(), Optional.of(volume));
   }
 }

@@ -38,7 +38,7 @@ public record VolumeLeaderSteps(JobContext context, Job job) {
           .when(
               JobAction.REMOVE_RESOURCES, VolumeLeaderSteps::isStopped, VolumeLeaderSteps::removal)
           .until(JobAction.WAIT_UNTIL_STARTED, VolumeLeaderSteps::isStarted)
-          .on(JobAction.RECORD, s -> List.of(s.recorded(s.volume().with(s.verifyState()))))
+          .on(JobAction.RECORD, s -> List.of(s.context.recorded(s.volume().with(s.verifyState()))))
           .on(JobAction.RECORD_VERIFICATION, s -> List.of(s.verified()))
           .on(JobAction.CLEAR_FAILURES, VolumeLeaderSteps::failuresCleared)
           .when(
@@ -78,7 +78,7 @@ public record VolumeLeaderSteps(JobContext context, Job job) {
     // The plan of a removal omits the replica on a node that is off.
     ManagedVolume current =
         complete ? volume() : context.record().volume(volume().name()).orElse(volume());
-    entries.add(recorded(current.withComplete(complete)));
+    entries.add(context.recorded(current.withComplete(complete)));
     return entries;
   }
 
@@ -148,7 +148,7 @@ public record VolumeLeaderSteps(JobContext context, Job job) {
         job.result()
             .differentBytes()
             .map(bytes -> new VerifyState.VerifyResult(context.at(), bytes));
-    return recorded(volume().with(new VerifyState(verifyState().schedule(), result)));
+    return context.recorded(volume().with(new VerifyState(verifyState().schedule(), result)));
   }
 
   private List<LedgerEntry> failuresCleared() {
@@ -156,10 +156,6 @@ public record VolumeLeaderSteps(JobContext context, Job job) {
     return List.of(
         new LedgerEntry.FailuresCleared(
             context.at(), volume().name(), node, job.author(), job.label()));
-  }
-
-  private LedgerEntry recorded(ManagedVolume next) {
-    return new LedgerEntry.VolumeChanged(context.at(), next.name(), Optional.of(next));
   }
 
   private ManagedVolume volume() {

@@ -1,6 +1,5 @@
 package ha.storage.job;
 
-import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.job.VolumeError;
@@ -54,7 +53,6 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
     for (ResourceId id : volume.resources()) {
       if (context.defines(id)) {
         throw new Refusal(
-            ApiError.Kind.CONFLICT,
             VolumeError.VOLUME_EXISTS,
             "the configuration already has a resource named '" + id + "'",
             Fix.advice("choose another name for the volume"));
@@ -116,7 +114,6 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
         users(volume.resources()).stream().filter(id -> !allowed.contains(id)).toList();
     if (!users.isEmpty()) {
       throw new Refusal(
-          ApiError.Kind.REFUSED,
           VolumeError.VOLUME_IN_USE,
           "the volume '" + volume.name() + "' is still used by " + Phrases.all(users),
           Fix.hactl("resource", "remove", users.getFirst()));
@@ -285,7 +282,6 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
 
   public static Refusal manualEdit(ResourceId name) {
     return new Refusal(
-        ApiError.Kind.REFUSED,
         RequestError.MANUAL_EDIT_REQUIRED,
         "the resources of '"
             + name

@@ -1,7 +1,6 @@
 package ha.storage.plan;
 
 import ha.api.Refusal;
-import ha.api.Replica;
 import ha.api.ResourceStatus;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.jobs.JobContext;
@@ -18,6 +17,7 @@ import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
+import ha.model.volume.VolumeFileSystem;
 import ha.storage.job.ReplicaRecords;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,8 +55,8 @@ public final class DiskChanges {
     }
   }
 
-  public DiskChanges(JobContext context, Preflight preflight) {
-    this.context = context;
+  public DiskChanges(Preflight preflight) {
+    this.context = preflight.context();
     this.preflight = preflight;
   }
 
@@ -67,7 +67,7 @@ public final class DiskChanges {
       List<NewDisk> disks,
       UnaryOperator<ManagedVolume> finish)
       throws Refusal {
-    allocator = Optional.of(new NewVolumes(context, preflight, target));
+    allocator = Optional.of(new NewVolumes(preflight, target));
     NewDisk first = disks.getFirst();
     ManagedVolume volume =
         finish.apply(
@@ -133,7 +133,7 @@ public final class DiskChanges {
   private ManagedVolume grown(ManagedVolume current, int number, long bytes) throws Refusal {
     ManagedVolume disk = current.disk(number);
     if (bytes < disk.bytes()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           (number == 0 ? "" : "disk " + number + " of ")
               + "the volume '"
               + current.name()
@@ -166,7 +166,7 @@ public final class DiskChanges {
   /** Deletes the data of a disk (S14). The job must not also add a disk. */
   public ManagedVolume delete(ManagedVolume current, int number) throws Refusal {
     if (number == 0) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the first disk of '" + current.name() + "' can be deleted only with the whole volume",
           "detach the disk and keep its data, or remove the VM");
     }
@@ -208,8 +208,18 @@ public final class DiskChanges {
     return List.copyOf(completion);
   }
 
+  public ManagedVolume newVolume(
+      StorageTarget target,
+      ResourceId name,
+      long bytes,
+      Optional<VolumeFileSystem> fileSystem,
+      Optional<Integer> port)
+      throws Refusal {
+    return prepared(new NewVolumes(preflight, target).allocate(name, bytes, fileSystem, port));
+  }
+
   /** Checks the disks of a new volume, and schedules its verification. */
-  public ManagedVolume prepared(ManagedVolume volume) throws Refusal {
+  private ManagedVolume prepared(ManagedVolume volume) throws Refusal {
     SectorSizes sizes = new SectorSizes(preflight);
     for (ManagedVolume.Backing replica : volume.replicas()) {
       sizes.addNew(replica);
@@ -219,9 +229,7 @@ public final class DiskChanges {
 
   void requireInSync(ManagedVolume volume) throws Refusal {
     requireNodes(volume);
-    if (volume.nodes().stream()
-        .anyMatch(
-            node -> context.replica(volume.name(), node).filter(Replica::isInSync).isEmpty())) {
+    if (volume.nodes().stream().anyMatch(node -> !context.isInSync(volume.name(), node))) {
       throw Preflight.notReady(
           "the replicas of '" + volume.name() + "' are not both running, connected and up to date",
           Fix.hactl("volume", "show", volume.name()));
@@ -234,10 +242,7 @@ public final class DiskChanges {
    */
   private ManagedVolume changeable(ManagedVolume volume, boolean mayBeStopped) throws Refusal {
     List<NodeName> nodes = preflight.available(volume.nodes());
-    boolean stopped =
-        mayBeStopped
-            && context.states(volume.name()).stream()
-                .allMatch(ResourceStatus.State.STOPPED::equals);
+    boolean stopped = mayBeStopped && context.isStopped(volume.name());
     if (nodes.size() > 1 || volume.hasClusterFileSystem()) {
       if (stopped) {
         requireNodes(volume);
@@ -270,7 +275,7 @@ public final class DiskChanges {
 
   private NewVolumes allocator(ManagedVolume volume) throws Refusal {
     if (allocator.isEmpty()) {
-      allocator = Optional.of(new NewVolumes(context, preflight, volume));
+      allocator = Optional.of(new NewVolumes(preflight, volume));
     }
     return allocator.get();
   }

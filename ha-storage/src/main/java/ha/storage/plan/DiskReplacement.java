@@ -34,7 +34,7 @@ record DiskReplacement(
         volume
             .on(node)
             .orElseThrow(() ->
-                Preflight.invalid(
+                Refusal.invalid(
                     "the volume '" + volume.name() + "' has no replica on " + node,
                     "use --node " + Phrases.any(volume.nodes())));
     ManagedVolume.Backing peer = volume.peerOf(old);
@@ -45,7 +45,7 @@ record DiskReplacement(
     preflight.host(peer.node());
     requireReplaceable(volume, node, peer.node());
     Preflight.requireDisksOn(replace.target(), List.of(node));
-    boolean inSync = context.replica(volume.name(), node).filter(Replica::isInSync).isPresent();
+    boolean inSync = context.isInSync(volume.name(), node);
     if (inSync) {
       Optional<ManagedVolume.Backing> moved = moved(volume, old, host);
       if (moved.isPresent()) {

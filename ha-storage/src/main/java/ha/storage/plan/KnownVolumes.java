@@ -1,6 +1,5 @@
 package ha.storage.plan;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.job.VolumeError;
 import ha.jobs.JobContext;
@@ -24,7 +23,6 @@ public record KnownVolumes(Preflight preflight) {
         .volume(name)
         .orElseThrow(() ->
             new Refusal(
-                Kind.NOT_FOUND,
                 VolumeError.NO_SUCH_VOLUME,
                 "the cluster has not created a volume named '" + name + "'",
                 Fix.hactl("volume", "list")));
@@ -75,7 +73,7 @@ public record KnownVolumes(Preflight preflight) {
   public ManagedVolume forNewVm(ResourceId name, ResourceId vm) throws Refusal {
     ManagedVolume volume = idle(name);
     if (volume.fileSystem().isPresent()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the volume '" + name + "' has a file system that the cluster mounts",
           "use a volume that was created without --filesystem and --shared");
     }

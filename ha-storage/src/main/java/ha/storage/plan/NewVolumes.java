@@ -1,6 +1,5 @@
 package ha.storage.plan;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.job.HostInventory;
 import ha.api.job.VolumeError;
@@ -49,8 +48,8 @@ public final class NewVolumes {
   private final Set<Integer> minors = new TreeSet<>();
   private final Map<Integer, String> portUsers = new TreeMap<>();
 
-  public NewVolumes(JobContext context, Preflight preflight, StorageTarget target) throws Refusal {
-    this.context = context;
+  public NewVolumes(Preflight preflight, StorageTarget target) throws Refusal {
+    this.context = preflight.context();
     this.preflight = preflight;
     this.link = target.link();
     for (NodeName node : preflight.pair(target)) {
@@ -61,9 +60,8 @@ public final class NewVolumes {
   }
 
   /** Uses the volume groups of an existing volume. */
-  public NewVolumes(JobContext context, Preflight preflight, ManagedVolume existing)
-      throws Refusal {
-    this.context = context;
+  public NewVolumes(Preflight preflight, ManagedVolume existing) throws Refusal {
+    this.context = preflight.context();
     this.preflight = preflight;
     this.link = Optional.empty();
     for (ManagedVolume.Backing replica : existing.replicas()) {
@@ -96,7 +94,7 @@ public final class NewVolumes {
                     })
                 .orElse(4);
     if (bytes < minimum || bytes > MAX_BYTES) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the size"
               + fileSystem
                   .map(fs -> " of a volume with " + fs.type().name().toLowerCase(Locale.ROOT))
@@ -214,12 +212,12 @@ public final class NewVolumes {
 
   private void requireName(ResourceId name) throws Refusal {
     if (!NAME.matcher(name.value()).matches()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "'" + name + "' is not a valid volume name, or is reserved by LVM or DRBD",
           "use at most 40 lowercase letters, digits and hyphens, starting with a letter");
     }
     if (DrbdKeywords.contains(name.value())) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "'" + name + "' is a keyword of DRBD, so it cannot be the name of a volume",
           "choose another name");
     }
@@ -238,7 +236,6 @@ public final class NewVolumes {
 
   private static Refusal exists(String message) {
     return new Refusal(
-        Kind.CONFLICT,
         VolumeError.VOLUME_EXISTS,
         message,
         Fix.advice("choose another name"),
@@ -247,13 +244,12 @@ public final class NewVolumes {
 
   private static void requireMountPoint(String directory, HostInventory host) throws Refusal {
     if (!DIRECTORY.matcher(directory).matches()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "'" + directory + "' is not a plain absolute path",
           "use a path such as --mount /srv/data");
     }
     if (host.mountPointInUse()) {
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.VOLUME_HOST_UNSUITABLE,
           directory
               + " on "
@@ -272,11 +268,10 @@ public final class NewVolumes {
     }
     int port = wanted.get();
     if (port < 1 || port > 65_535) {
-      throw Preflight.invalid(port + " is not a TCP port", "use a number from 1 to 65535");
+      throw Refusal.invalid(port + " is not a TCP port", "use a number from 1 to 65535");
     }
     if (portUsers.containsKey(port)) {
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.VOLUME_PORT_IN_USE,
           "port " + port + " is already used " + portUsers.get(port),
           Fix.advice("omit --port to get a free port"));
@@ -288,7 +283,7 @@ public final class NewVolumes {
     int links = host.addresses().size();
     int link = wanted.orElse(links - 1);
     if (link < 0 || link >= links) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           host.node() + " has no link " + link, "links are numbered from 0 to " + (links - 1));
     }
     return host.addresses().get(link);

@@ -1,8 +1,6 @@
 package ha.storage.plan;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
-import ha.api.RequestError;
 import ha.api.ResourceStatus;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.JobSubmission;
@@ -62,13 +60,13 @@ public record Preflight(JobContext context, JobSubmission submission) {
         (target.nodes().isEmpty() ? all : target.nodes()).stream().distinct().sorted().toList();
     for (NodeName node : pair) {
       if (!all.contains(node)) {
-        throw invalid(
+        throw Refusal.invalid(
             "'" + node + "' is not one of the nodes that can run resources",
             "choose two of these nodes: " + Phrases.list(all));
       }
     }
     if (pair.size() != 2 && !(all.size() == 1 && context.supports(Formats.SINGLE_FAILURES))) {
-      throw invalid(
+      throw Refusal.invalid(
           "a volume needs exactly two of the nodes that can run resources ("
               + Phrases.list(all)
               + ")",
@@ -82,7 +80,7 @@ public record Preflight(JobContext context, JobSubmission submission) {
     for (String node : target.disks().keySet()) {
       if (!node.equals(StorageTarget.ALL_NODES)
           && nodes.stream().noneMatch(n -> n.value().equals(node))) {
-        throw invalid(
+        throw Refusal.invalid(
             "--disk names '" + node + "', but the job uses disks only on " + Phrases.all(nodes),
             "correct the node name");
       }
@@ -124,7 +122,6 @@ public record Preflight(JobContext context, JobSubmission submission) {
     HostInventory host = host(node);
     if (!host.hostName().equals(node.value())) {
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.VOLUME_HOST_UNSUITABLE,
           "the host name of "
               + node
@@ -135,7 +132,6 @@ public record Preflight(JobContext context, JobSubmission submission) {
     }
     if (DrbdKeywords.contains(node.value())) {
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.VOLUME_HOST_UNSUITABLE,
           "the node name '"
               + node
@@ -166,7 +162,6 @@ public record Preflight(JobContext context, JobSubmission submission) {
             .get(ownMount ? HostInventory.filesOn(volume.device()) : volume.device());
     if (user != null) {
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.VOLUME_IN_USE,
           volume.device() + " on " + node + " is still " + user,
           Fix.advice("stop what uses the device, and repeat the command"));
@@ -178,7 +173,6 @@ public record Preflight(JobContext context, JobSubmission submission) {
     if (!missing.isEmpty()) {
       List<String> packages = missing.stream().map(HostInspector.PACKAGES::get).distinct().toList();
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.VOLUME_HOST_UNSUITABLE,
           host.node() + " lacks " + Phrases.all(missing.stream().map(Preflight::label).toList()),
           HostPackages.install(host.node(), packages));
@@ -203,7 +197,6 @@ public record Preflight(JobContext context, JobSubmission submission) {
         stack.flatMap(resource -> AttributeSet.first(resource.parameters(), "cluster"));
     if (cluster.filter(name -> !name.equals(VolumeResources.OCFS2_CLUSTER)).isPresent()) {
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.VOLUME_HOST_UNSUITABLE,
           "the existing OCFS2 cluster is named '"
               + cluster.get()
@@ -219,7 +212,6 @@ public record Preflight(JobContext context, JobSubmission submission) {
       if (stack.isEmpty()
           && existing.filter(text -> !text.equals(Ocfs2Files.clusterConf(volume))).isPresent()) {
         throw new Refusal(
-            Kind.REFUSED,
             VolumeError.VOLUME_HOST_UNSUITABLE,
             node
                 + " has a different "
@@ -235,15 +227,11 @@ public record Preflight(JobContext context, JobSubmission submission) {
     return unavailable(subject + " needs two online servers", Fix.hactl("status"));
   }
 
-  public static Refusal invalid(String message, String advice) {
-    return new Refusal(Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
-  }
-
   private static Refusal unavailable(String message, Fix fix) {
-    return new Refusal(Kind.REFUSED, VolumeError.VOLUME_NODE_UNAVAILABLE, message, fix);
+    return new Refusal(VolumeError.VOLUME_NODE_UNAVAILABLE, message, fix);
   }
 
   public static Refusal notReady(String message, Fix fix) {
-    return new Refusal(Kind.REFUSED, VolumeError.VOLUME_NOT_READY, message, fix);
+    return new Refusal(VolumeError.VOLUME_NOT_READY, message, fix);
   }
 }

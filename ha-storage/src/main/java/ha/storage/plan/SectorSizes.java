@@ -1,6 +1,5 @@
 package ha.storage.plan;
 
-import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.api.job.HostInventory;
 import ha.api.job.VolumeError;
@@ -65,7 +64,6 @@ final class SectorSizes {
         examples.putIfAbsent(bytes, path + " on " + replica.node() + " has " + bytes + " bytes"));
     if (examples.size() > 1) {
       throw new Refusal(
-          ApiError.Kind.REFUSED,
           VolumeError.VOLUME_SECTOR_SIZES_DIFFER,
           "all disks of a volume need the same logical sector size, but "
               + String.join(" and ", examples.values()),

@@ -1,6 +1,5 @@
 package ha.storage.plan;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.job.VolumeError;
 import ha.jobs.JobContext;
@@ -54,7 +53,6 @@ record SnapshotConflicts(JobContext context, ManagedVolume volume) {
               .findFirst()
               .orElseGet(snapshot.spec().vm()::orElseThrow);
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.VOLUME_HAS_SNAPSHOT,
           "the volume '%s' has the snapshot '%s', and %s"
               .formatted(volume.name(), snapshot.name(), rule),

@@ -1,6 +1,5 @@
 package ha.storage.plan;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InspectedDisk;
@@ -68,7 +67,7 @@ public final class SpaceAllocator {
         host.disk()
             .filter(_ -> DISK_PATH.matcher(path.get()).matches())
             .orElseThrow(() ->
-                Preflight.invalid(
+                Refusal.invalid(
                     "'" + path.get() + "' is not the path of a disk",
                     "use a path such as /dev/sdb"));
     Optional<VolumeGroup> own =
@@ -78,7 +77,6 @@ public final class SpaceAllocator {
     }
     if (disk.obstacle().isPresent()) {
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.VOLUME_DISK_IN_USE,
           path.get()
               + " on "
@@ -147,7 +145,6 @@ public final class SpaceAllocator {
             .map(VolumeGroup::name)
             .toList();
     return new Refusal(
-        Kind.REFUSED,
         VolumeError.VOLUME_GROUP_UNUSABLE,
         host.node() + " " + problem,
         Fix.advice(
@@ -203,7 +200,6 @@ public final class SpaceAllocator {
     if (needed > freeBytes) {
       long total = initiallyFreeBytes() - freeBytes + needed;
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.VOLUME_GROUP_FULL,
           "%s on %s has %s free, but the job needs %s, including the DRBD metadata"
               .formatted(

@@ -30,9 +30,7 @@ public final class VolumeJobs {
   public static final LockScope LOCK =
       new LockScope.Refusing(
           job -> job.plan().volumes().stream().map(ManagedVolume::name).toList(),
-          job ->
-              LockScope.busy(
-                  ApiError.Kind.CONFLICT, VolumeError.VOLUME_BUSY, job, "working on this volume"));
+          job -> LockScope.busy(VolumeError.VOLUME_BUSY, job, "working on this volume"));
 
   private static final JobSchedule VERIFICATIONS =
       new JobSchedule(
@@ -72,8 +70,7 @@ public final class VolumeJobs {
 
   /** One at a time, because a verification reads the whole disk. */
   private static List<JobSchedule.DueRequest> dueVerifications(JobSchedule.ScheduleInput state) {
-    if (state.record().jobs().stream()
-        .anyMatch(job -> job.state().isActive() && job.plan().kind() == JobKind.VERIFY)) {
+    if (state.record().activeJobs().anyMatch(job -> job.plan().kind() == JobKind.VERIFY)) {
       return List.of();
     }
     return state.record().volumes().stream()

@@ -1,44 +1,5 @@
 package ha.storage.plan;
 
-import static ha.model.job.JobAction.ADD_RESOURCES;
-import static ha.model.job.JobAction.ATTACH;
-import static ha.model.job.JobAction.CLEAR_FAILURES;
-import static ha.model.job.JobAction.CONFIGURE_OCFS2;
-import static ha.model.job.JobAction.CONNECT;
-import static ha.model.job.JobAction.COPY_IMAGE;
-import static ha.model.job.JobAction.CREATE_FILE_SYSTEM;
-import static ha.model.job.JobAction.CREATE_LOGICAL_VOLUME;
-import static ha.model.job.JobAction.CREATE_METADATA;
-import static ha.model.job.JobAction.CREATE_VOLUME_GROUP;
-import static ha.model.job.JobAction.DELETE;
-import static ha.model.job.JobAction.DELETE_REPLACED;
-import static ha.model.job.JobAction.DISCARD_CONFIGURATION;
-import static ha.model.job.JobAction.DISCARD_LOGICAL_VOLUME;
-import static ha.model.job.JobAction.DISCONNECT;
-import static ha.model.job.JobAction.EXTEND;
-import static ha.model.job.JobAction.FORGET;
-import static ha.model.job.JobAction.GROW_FILE_SYSTEM;
-import static ha.model.job.JobAction.INITIALIZE;
-import static ha.model.job.JobAction.MEASURE_BOTH_DIRECTIONS;
-import static ha.model.job.JobAction.MEASURE_DISK;
-import static ha.model.job.JobAction.MEASURE_FILE_SYSTEM;
-import static ha.model.job.JobAction.MEASURE_ONE_WRITER;
-import static ha.model.job.JobAction.MEASURE_TWO_WRITERS;
-import static ha.model.job.JobAction.PROTECT;
-import static ha.model.job.JobAction.RECORD;
-import static ha.model.job.JobAction.RECORD_VERIFICATION;
-import static ha.model.job.JobAction.REMOVE_RESOURCES;
-import static ha.model.job.JobAction.RESIZE;
-import static ha.model.job.JobAction.RESIZE_GUEST_DISK;
-import static ha.model.job.JobAction.RESTART_RESOURCES;
-import static ha.model.job.JobAction.STOP_RESOURCES;
-import static ha.model.job.JobAction.VERIFY;
-import static ha.model.job.JobAction.WAIT_UNTIL_STARTED;
-import static ha.model.job.JobAction.WAIT_UNTIL_SYNCED;
-import static ha.model.job.JobAction.WRITE_CONFIGURATION;
-import static ha.model.job.JobAction.WRITE_SEED;
-import static ha.model.job.JobAction.ZERO;
-
 import ha.jobs.PlanBuilder;
 import ha.model.NodeName;
 import ha.model.job.JobAction;
@@ -78,16 +39,16 @@ public final class VolumePlans {
     prepareForCluster(volume);
     rollback.addAll(discard(volume));
     pointOfNoReturn = steps.size();
-    addIf(configureOcfs2, CONFIGURE_OCFS2, volume, volume.nodes());
-    add(PROTECT, volume, volume.nodes());
-    add(ADD_RESOURCES, volume, LEADER);
-    add(WAIT_UNTIL_STARTED, volume, LEADER);
+    addIf(configureOcfs2, JobAction.CONFIGURE_OCFS2, volume, volume.nodes());
+    add(JobAction.PROTECT, volume, volume.nodes());
+    add(JobAction.ADD_RESOURCES, volume, LEADER);
+    add(JobAction.WAIT_UNTIL_STARTED, volume, LEADER);
   }
 
   private void fill(ManagedVolume volume) {
     allocate(volume, volume.nodes());
-    addIf(volume.seed().isPresent(), WRITE_SEED, volume, volume.nodes());
-    add(ZERO, volume, volume.nodes());
+    addIf(volume.seed().isPresent(), JobAction.WRITE_SEED, volume, volume.nodes());
+    add(JobAction.ZERO, volume, volume.nodes());
     connect(volume);
   }
 
@@ -101,11 +62,12 @@ public final class VolumePlans {
     Optional<DiskImage> image = content.image();
     image.ifPresent(file ->
         plan.steps.add(
-            new JobStep(COPY_IMAGE, disk.name(), List.of(file.node()), Optional.empty(), image)));
+            new JobStep(
+                JobAction.COPY_IMAGE, disk.name(), List.of(file.node()), Optional.empty(), image)));
     plan.add(JobAction.UNCONFIGURE, disk, disk.nodes());
     plan.rollback.addAll(discard(disk));
     plan.pointOfNoReturn = plan.steps.size();
-    plan.add(PROTECT, disk, disk.nodes());
+    plan.add(JobAction.PROTECT, disk, disk.nodes());
     return plan;
   }
 
@@ -114,30 +76,30 @@ public final class VolumePlans {
     VolumePlans plan = new VolumePlans();
     List<NodeName> node = List.of(volume.nodes().getLast());
     plan.addEmptyReplica(volume, node);
-    plan.addIf(volume.seed().isPresent(), WRITE_SEED, volume, node);
-    plan.add(WRITE_CONFIGURATION, volume, node);
+    plan.addIf(volume.seed().isPresent(), JobAction.WRITE_SEED, volume, node);
+    plan.add(JobAction.WRITE_CONFIGURATION, volume, node);
     plan.add(JobAction.ADD_REPLICA, volume, LEADER);
     plan.steps.addAll(synchronize(volume).steps());
-    plan.addPerDisk(DELETE_REPLACED, volume, node);
+    plan.addPerDisk(JobAction.DELETE_REPLACED, volume, node);
     return plan.of(JobKind.REPLICATE, volume);
   }
 
   static JobPlan synchronize(ManagedVolume volume) {
     VolumePlans plan = new VolumePlans();
     plan.add(JobAction.ADD_PEER, volume, first(volume));
-    plan.add(WAIT_UNTIL_SYNCED, volume, first(volume));
+    plan.add(JobAction.WAIT_UNTIL_SYNCED, volume, first(volume));
     return plan.of(JobKind.REPLICATE, volume);
   }
 
   private void addEmptyReplica(ManagedVolume volume, List<NodeName> node) {
     allocate(volume, node);
-    addPerDisk(CREATE_METADATA, volume, node);
+    addPerDisk(JobAction.CREATE_METADATA, volume, node);
     volume
         .numbers()
         .reversed()
-        .forEach(disk -> rollback.add(step(DISCARD_LOGICAL_VOLUME, volume, disk, node)));
+        .forEach(disk -> rollback.add(step(JobAction.DISCARD_LOGICAL_VOLUME, volume, disk, node)));
     pointOfNoReturn = steps.size();
-    addPerDisk(PROTECT, volume, node);
+    addPerDisk(JobAction.PROTECT, volume, node);
   }
 
   /** {@code recording} is the leader's step that records the new size. */
@@ -152,13 +114,13 @@ public final class VolumePlans {
       volume.nodes().forEach(node -> plan.add(JobAction.APPEND_NEW_SPACE, volume, List.of(node)));
       volume.nodes().forEach(node -> plan.add(JobAction.USE_NEW_SPACE, volume, List.of(node)));
     } else {
-      plan.add(EXTEND, volume, volume.nodes());
-      plan.add(RESIZE, volume, primary);
+      plan.add(JobAction.EXTEND, volume, volume.nodes());
+      plan.add(JobAction.RESIZE, volume, primary);
     }
     plan.add(recording, volume, LEADER);
-    plan.addIf(!volume.isSingle(), WAIT_UNTIL_SYNCED, volume, first(volume));
-    plan.addIf(volume.fileSystem().isPresent(), GROW_FILE_SYSTEM, volume, primary);
-    plan.addIf(libvirt, RESIZE_GUEST_DISK, volume, volume.nodes());
+    plan.addIf(!volume.isSingle(), JobAction.WAIT_UNTIL_SYNCED, volume, first(volume));
+    plan.addIf(volume.fileSystem().isPresent(), JobAction.GROW_FILE_SYSTEM, volume, primary);
+    plan.addIf(libvirt, JobAction.RESIZE_GUEST_DISK, volume, volume.nodes());
     plan.steps.replaceAll(step -> step(step.action(), volume, disk, step.nodes()));
     return plan;
   }
@@ -170,8 +132,8 @@ public final class VolumePlans {
   }
 
   private void addVerification(ManagedVolume volume) {
-    add(VERIFY, volume, first(volume));
-    add(RECORD_VERIFICATION, volume, LEADER);
+    add(JobAction.VERIFY, volume, first(volume));
+    add(JobAction.RECORD_VERIFICATION, volume, LEADER);
   }
 
   static JobPlan repair(ManagedVolume volume, NodeName secondary) {
@@ -188,11 +150,11 @@ public final class VolumePlans {
   static JobPlan moveDisk(ManagedVolume volume, ManagedVolume.Backing moved) {
     VolumePlans plan = new VolumePlans();
     List<NodeName> node = List.of(moved.node());
-    plan.add(VERIFY, volume, first(volume));
+    plan.add(JobAction.VERIFY, volume, first(volume));
     plan.addIf(moved.disk().isPresent(), JobAction.ADD_DISK, volume, node);
     plan.addPerDisk(JobAction.MOVE, volume, node);
-    plan.add(RECORD, volume, LEADER);
-    plan.add(WAIT_UNTIL_SYNCED, volume, node);
+    plan.add(JobAction.RECORD, volume, LEADER);
+    plan.add(JobAction.WAIT_UNTIL_SYNCED, volume, node);
     plan.addVerification(volume);
     return plan.of(JobKind.REPLACE_DISK, volume);
   }
@@ -207,20 +169,20 @@ public final class VolumePlans {
     VolumePlans plan = new VolumePlans();
     List<NodeName> node = List.of(old.node());
     // Before replacing a healthy replica, verify that the other one is readable.
-    plan.addIf(inSync, VERIFY, volume, first(volume));
+    plan.addIf(inSync, JobAction.VERIFY, volume, first(volume));
     plan.addEmptyReplica(volume, node);
-    plan.addIf(configureOcfs2, CONFIGURE_OCFS2, volume, node);
-    plan.addIf(volume.seed().isPresent(), WRITE_SEED, volume, node);
-    plan.add(WRITE_CONFIGURATION, volume, volume.nodes());
-    plan.add(RECORD, volume, LEADER);
-    plan.addPerDisk(ATTACH, volume, node);
+    plan.addIf(configureOcfs2, JobAction.CONFIGURE_OCFS2, volume, node);
+    plan.addIf(volume.seed().isPresent(), JobAction.WRITE_SEED, volume, node);
+    plan.add(JobAction.WRITE_CONFIGURATION, volume, volume.nodes());
+    plan.add(JobAction.RECORD, volume, LEADER);
+    plan.addPerDisk(JobAction.ATTACH, volume, node);
     plan.addIf(newAddresses, JobAction.CHANGE_ADDRESSES, volume, volume.nodes());
-    plan.add(CLEAR_FAILURES, volume, LEADER);
-    plan.add(WAIT_UNTIL_SYNCED, volume, node);
+    plan.add(JobAction.CLEAR_FAILURES, volume, LEADER);
+    plan.add(JobAction.WAIT_UNTIL_SYNCED, volume, node);
     if (inSync) {
       plan.addVerification(volume);
     }
-    plan.addPerDisk(DELETE_REPLACED, volume, node);
+    plan.addPerDisk(JobAction.DELETE_REPLACED, volume, node);
     return plan.builder(volume).replacing(old).plan(JobKind.REPLACE_DISK, List.of(volume));
   }
 
@@ -229,12 +191,12 @@ public final class VolumePlans {
     VolumePlans plan = new VolumePlans();
     if (!volume.isOldReplica()) {
       plan.steps.addAll(withdraw(volume));
-      plan.rollback.add(new JobStep(RESTART_RESOURCES, volume.name(), LEADER));
+      plan.rollback.add(new JobStep(JobAction.RESTART_RESOURCES, volume.name(), LEADER));
     }
     plan.pointOfNoReturn = plan.steps.size();
     plan.addIf(leavesReplica, JobAction.DROP_REPLICA, volume, LEADER);
-    plan.addIf(!nodes.isEmpty(), DELETE, volume, nodes);
-    plan.add(FORGET, volume, LEADER);
+    plan.addIf(!nodes.isEmpty(), JobAction.DELETE, volume, nodes);
+    plan.add(JobAction.FORGET, volume, LEADER);
     return plan.of(JobKind.REMOVE, volume);
   }
 
@@ -246,18 +208,18 @@ public final class VolumePlans {
     VolumePlans plan = new VolumePlans();
     ManagedVolume one = volumes.getFirst();
     volumes.forEach(volume -> plan.allocate(volume, volume.nodes()));
-    plan.add(MEASURE_DISK, one, one.nodes());
+    plan.add(JobAction.MEASURE_DISK, one, one.nodes());
     volumes.forEach(plan::connect);
-    plan.add(MEASURE_ONE_WRITER, one, first(one));
-    plan.add(MEASURE_TWO_WRITERS, one, one.nodes());
-    plan.add(MEASURE_BOTH_DIRECTIONS, one, one.nodes());
+    plan.add(JobAction.MEASURE_ONE_WRITER, one, first(one));
+    plan.add(JobAction.MEASURE_TWO_WRITERS, one, one.nodes());
+    plan.add(JobAction.MEASURE_BOTH_DIRECTIONS, one, one.nodes());
     ManagedVolume last = volumes.getLast();
     if (last.hasClusterFileSystem()) {
       plan.prepareForCluster(last);
-      plan.addIf(configureOcfs2, CONFIGURE_OCFS2, last, last.nodes());
-      plan.add(ADD_RESOURCES, last, LEADER);
-      plan.add(WAIT_UNTIL_STARTED, last, LEADER);
-      plan.add(MEASURE_FILE_SYSTEM, last, last.nodes());
+      plan.addIf(configureOcfs2, JobAction.CONFIGURE_OCFS2, last, last.nodes());
+      plan.add(JobAction.ADD_RESOURCES, last, LEADER);
+      plan.add(JobAction.WAIT_UNTIL_STARTED, last, LEADER);
+      plan.add(JobAction.MEASURE_FILE_SYSTEM, last, last.nodes());
       plan.rollback.addAll(withdraw(last));
     }
     volumes.reversed().forEach(volume -> plan.rollback.addAll(discard(volume)));
@@ -269,33 +231,36 @@ public final class VolumePlans {
   private void allocate(ManagedVolume volume, List<NodeName> nodes) {
     List<NodeName> withDisk =
         nodes.stream().filter(node -> volume.on(node).orElseThrow().disk().isPresent()).toList();
-    addIf(!withDisk.isEmpty(), CREATE_VOLUME_GROUP, volume, withDisk);
-    addPerDisk(CREATE_LOGICAL_VOLUME, volume, nodes);
+    addIf(!withDisk.isEmpty(), JobAction.CREATE_VOLUME_GROUP, volume, withDisk);
+    addPerDisk(JobAction.CREATE_LOGICAL_VOLUME, volume, nodes);
   }
 
   private void connect(ManagedVolume volume) {
-    add(CREATE_METADATA, volume, volume.nodes());
-    addIf(!volume.isSingle(), CONNECT, volume, volume.nodes());
-    add(volume.isSingle() ? JobAction.INITIALIZE_SINGLE : INITIALIZE, volume, first(volume));
+    add(JobAction.CREATE_METADATA, volume, volume.nodes());
+    addIf(!volume.isSingle(), JobAction.CONNECT, volume, volume.nodes());
+    add(
+        volume.isSingle() ? JobAction.INITIALIZE_SINGLE : JobAction.INITIALIZE,
+        volume,
+        first(volume));
   }
 
   private void prepareForCluster(ManagedVolume volume) {
-    addIf(volume.fileSystem().isPresent(), CREATE_FILE_SYSTEM, volume, first(volume));
-    add(DISCONNECT, volume, volume.nodes());
-    add(WRITE_CONFIGURATION, volume, volume.nodes());
+    addIf(volume.fileSystem().isPresent(), JobAction.CREATE_FILE_SYSTEM, volume, first(volume));
+    add(JobAction.DISCONNECT, volume, volume.nodes());
+    add(JobAction.WRITE_CONFIGURATION, volume, volume.nodes());
   }
 
   private static List<JobStep> withdraw(ManagedVolume volume) {
     return List.of(
-        new JobStep(STOP_RESOURCES, volume.name(), LEADER),
-        new JobStep(REMOVE_RESOURCES, volume.name(), LEADER));
+        new JobStep(JobAction.STOP_RESOURCES, volume.name(), LEADER),
+        new JobStep(JobAction.REMOVE_RESOURCES, volume.name(), LEADER));
   }
 
   private static List<JobStep> discard(ManagedVolume volume) {
     return List.of(
-        new JobStep(DISCARD_CONFIGURATION, volume.name(), volume.nodes()),
-        new JobStep(DISCARD_LOGICAL_VOLUME, volume.name(), volume.nodes()),
-        new JobStep(FORGET, volume.name(), LEADER));
+        new JobStep(JobAction.DISCARD_CONFIGURATION, volume.name(), volume.nodes()),
+        new JobStep(JobAction.DISCARD_LOGICAL_VOLUME, volume.name(), volume.nodes()),
+        new JobStep(JobAction.FORGET, volume.name(), LEADER));
   }
 
   private static List<NodeName> first(ManagedVolume volume) {

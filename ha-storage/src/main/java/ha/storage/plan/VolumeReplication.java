@@ -1,9 +1,6 @@
 package ha.storage.plan;
 
-import ha.api.ApiError;
 import ha.api.Refusal;
-import ha.api.Replica;
-import ha.api.ResourceStatus;
 import ha.api.job.HostInventory;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
@@ -36,7 +33,7 @@ public record VolumeReplication(
 
     List<NodeName> servers = context.definitions().servers();
     if (request.node().filter(node -> !servers.contains(node)).isPresent()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "'" + request.node().get() + "' is not one of the nodes that can run resources",
           "use --node " + Phrases.any(servers));
     }
@@ -57,12 +54,9 @@ public record VolumeReplication(
                 List.of()));
       }
     }
-    boolean stopped =
-        context.states(volume.name()).stream().allMatch(ResourceStatus.State.STOPPED::equals);
+    boolean stopped = context.isStopped(volume.name());
     boolean inSync =
-        volume.nodes().stream()
-            .allMatch(
-                node -> context.replica(volume.name(), node).filter(Replica::isInSync).isPresent());
+        volume.nodes().stream().allMatch(node -> context.isInSync(volume.name(), node));
     if (stopped || (inSync && KnownVolumes.vmOn(volume, context).isEmpty())) {
       return Optional.empty();
     }
@@ -74,7 +68,7 @@ public record VolumeReplication(
 
   private JobPlan addReplica(ManagedVolume volume, NodeName source) throws Refusal {
     if (volume.hasClusterFileSystem()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "a cluster file system cannot move to a node with another name",
           "give the new server the name of the old one");
     }
@@ -102,11 +96,11 @@ public record VolumeReplication(
     List<NodeName> others =
         context.definitions().servers().stream().filter(node -> !node.equals(source)).toList();
     if (others.isEmpty()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the cluster has only one server", "to add the second one, run: hactl init");
     }
     if (request.node().map(source::equals).orElse(others.size() > 1)) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "'" + volume.name() + "' is on " + source + ", and needs a node for its second replica",
           "use --node " + Phrases.any(others));
     }
@@ -119,7 +113,7 @@ public record VolumeReplication(
             .map(VmSpec::storageNodes)
             .orElse(List.of());
     if (!allowed.isEmpty() && !allowed.contains(node)) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "'storage.nodes' of the VM on '" + volume.name() + "' does not list " + node,
           "remove that key with hactl config edit");
     }
@@ -180,7 +174,6 @@ public record VolumeReplication(
         && (host.ports().contains(volume.port())
             || volume.disks().stream().anyMatch(disk -> host.minors().contains(disk.minor())))) {
       throw new Refusal(
-          ApiError.Kind.REFUSED,
           VolumeError.VOLUME_HOST_UNSUITABLE,
           "%s already uses TCP port %d or a DRBD device of '%s'"
               .formatted(host.node(), volume.port(), volume.name()),

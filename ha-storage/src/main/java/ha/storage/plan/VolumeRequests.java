@@ -1,7 +1,6 @@
 package ha.storage.plan;
 
 import ha.api.Refusal;
-import ha.api.ResourceStatus;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.BenchVolumes;
 import ha.api.job.VolumeRequest.CreateVolume;
@@ -61,10 +60,9 @@ public record VolumeRequests(
 
   public JobPlan create(CreateVolume create) throws Refusal {
     ManagedVolume volume =
-        new DiskChanges(context, preflight)
-            .prepared(
-                new NewVolumes(context, preflight, create.target())
-                    .allocate(create.name(), create.bytes(), create.fileSystem(), create.port()));
+        new DiskChanges(preflight)
+            .newVolume(
+                create.target(), create.name(), create.bytes(), create.fileSystem(), create.port());
     boolean configureOcfs2 = preflight.configuresOcfs2(volume, volume.nodes());
     draft.check(new VolumeResources(context, volume).added());
     draft.record(volume);
@@ -76,12 +74,12 @@ public record VolumeRequests(
     if (!context.supports(Formats.REPLICA_SAFETY)) {
       draft.warnings.add("The volume cannot fail over until the new space has been synchronized.");
     }
-    return new DiskChanges(context, preflight).growJob(volume, grow.bytes());
+    return new DiskChanges(preflight).growJob(volume, grow.bytes());
   }
 
   JobPlan verify(VerifyVolume verify) throws Refusal {
     ManagedVolume volume = known.replicated(verify.name());
-    new DiskChanges(context, preflight).requireInSync(volume);
+    new DiskChanges(preflight).requireInSync(volume);
     VerifyState state = volume.verify();
     draft.record(
         volume.with(
@@ -95,7 +93,7 @@ public record VolumeRequests(
         .schedule()
         .filter(wanted -> wanted.every().compareTo(MIN_VERIFY_INTERVAL) < 0)
         .isPresent()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the interval between verifications must be at least 1h",
           "use a value such as --every 30d");
     }
@@ -107,15 +105,14 @@ public record VolumeRequests(
     ManagedVolume volume = known.replicated(repair.name());
     ResourceId name = volume.name();
     if (repair.keep().filter(node -> volume.on(node).isEmpty()).isPresent()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the volume '" + name + "' has no replica on " + repair.keep().get(),
           "use --keep " + Phrases.any(volume.nodes()));
     }
-    new DiskChanges(context, preflight).requireInSync(volume);
+    new DiskChanges(preflight).requireInSync(volume);
     List<ManagedVolume.Backing> primaries =
         volume.replicas().stream()
-            .filter(replica ->
-                context.state().apply(name, replica.node()) == ResourceStatus.State.PROMOTED)
+            .filter(replica -> context.isPromoted(name, replica.node()))
             .toList();
     if (primaries.size() != 1) {
       throw Preflight.notReady(
@@ -157,14 +154,14 @@ public record VolumeRequests(
   JobPlan bench(BenchVolumes bench) throws Refusal {
     if (bench.testDuration().toSeconds() < 1
         || bench.testDuration().compareTo(MAX_TEST_DURATION) > 0) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the duration of a test must be between 1s and 10min",
           "use a value such as --duration 10s");
     }
     if (preflight.pair(bench.target()).size() < 2) {
       throw Preflight.needsTwoServers("the benchmark");
     }
-    NewVolumes allocator = new NewVolumes(context, preflight, bench.target());
+    NewVolumes allocator = new NewVolumes(preflight, bench.target());
     List<ManagedVolume> volumes = new ArrayList<>();
     for (String name : List.of("bench-a", "bench-b")) {
       volumes.add(

@@ -113,7 +113,10 @@ public record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) 
         List.of(),
         info.totalMib().orElse(0L) << 20,
         info.freeMib().orElse(0L) << 20,
-        guests.stream().mapToLong(Domain::memoryMib).sum() << 20);
+        guests.stream().mapToLong(Domain::memoryMib).sum() << 20,
+        List.of(),
+        Optional.empty(),
+        List.of());
   }
 
   private List<String> bridges() throws IOException, InterruptedException {

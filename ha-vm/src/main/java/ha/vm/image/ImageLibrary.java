@@ -63,8 +63,8 @@ public record ImageLibrary(Definitions definitions, ClusterRecord record) {
             users.add(vm);
           }
         });
-    record.jobs().stream()
-        .filter(job -> job.state().isActive())
+    record
+        .activeJobs()
         .flatMap(job -> job.plan().target().stream())
         .filter(vm -> vm.spec().filter(spec -> needs(vm.name(), spec, path)).isPresent())
         .forEach(vm -> users.add(vm.name()));

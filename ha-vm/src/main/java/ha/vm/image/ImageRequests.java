@@ -1,6 +1,5 @@
 package ha.vm.image;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.job.HostInventory;
@@ -94,7 +93,7 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
 
   private void check(VolumeRequest.AddImage request) throws Refusal {
     if (!LibraryImage.isName(request.name())) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "'" + request.name() + "' is not a valid name for an image",
           request.name().endsWith(".ova")
               ? "import an OVA file with hactl vm import"
@@ -102,17 +101,17 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
                   + " .vmdk, .vhdx, .vhd or .vdi. Ubuntu's .img files are qcow2");
     }
     if (!request.sha256().stream().allMatch(digits -> digits.matches("\\p{XDigit}{64}"))) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the SHA-256 checksum must have 64 hexadecimal digits", "copy it from the download page");
     }
     if (!library().servers().contains(request.node())) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           request.node() + " is not a server, so it stores no images",
           "add the image on " + Phrases.any(library().servers()));
     }
     if (request.path().isPresent() == request.upload().isPresent()
         || !request.path().stream().allMatch(path -> path.startsWith("/"))) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "an image needs either an absolute path or an upload", "use hactl image add FILE");
     }
     if (request.upload().isPresent()) {
@@ -122,18 +121,17 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
 
   private void check(VolumeRequest.UploadedFile upload) throws Refusal {
     if (upload.bytes() <= 0) {
-      throw Preflight.invalid("the file is empty", "choose another file");
+      throw Refusal.invalid("the file is empty", "choose another file");
     }
     if (upload.bytes() > ImageList.MAX_UPLOAD_BYTES) {
       throw new Refusal(
-          Kind.USAGE,
           RequestError.REQUEST_TOO_LARGE,
           "the file is larger than the upload limit of "
               + Sizes.rounded(ImageList.MAX_UPLOAD_BYTES),
           Fix.hactl("image", "add", "FILE").after("copy the file to a server, and run"));
     }
     if (!upload.id().map(ImageFiles::isFileId).orElse(draft.isDryRun())) {
-      throw Preflight.invalid("the upload has no valid ID", "send the file to /v1/images/upload");
+      throw Refusal.invalid("the upload has no valid ID", "send the file to /v1/images/upload");
     }
   }
 
@@ -141,7 +139,6 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
     Optional<LibraryImage> old = context.record().image(name);
     if (old.isPresent() && !(old.get().removed() && library().copies(old.get()).isEmpty())) {
       throw new Refusal(
-          Kind.CONFLICT,
           VolumeError.IMAGE_EXISTS,
           old.get().removed()
               ? "the removed image %s is still stored on %s"
@@ -150,7 +147,7 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
           Fix.advice("choose another name"));
     }
     if (context.record().images().size() >= MAX_IMAGES) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the library already has " + MAX_IMAGES + " images", "remove an unused image first");
     }
   }
@@ -162,7 +159,6 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
             .orElse(new VmHost.InspectedImage(0, Optional.of("it was not checked")));
     if (file.obstacle().isPresent()) {
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.VM_SOURCE_UNUSABLE,
           "%s on %s cannot be added as %s, because %s"
               .formatted(
@@ -181,7 +177,6 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
     List<ResourceId> users = library().users(name);
     if (!users.isEmpty()) {
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.IMAGE_IN_USE,
           name + " is in use by " + Phrases.all(users),
           isIso(name)
@@ -278,7 +273,7 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
     }
     LibraryImage image = existing(nameOrPath);
     if (isIso(image.name()) != asCd) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           image.name() + (asCd ? " is a disk image, not an ISO" : " is an ISO, not a disk image"),
           "use an ISO for the CD drive, and a disk image for a disk");
     }
@@ -295,7 +290,6 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
         .filter(image -> !image.removed())
         .orElseThrow(() ->
             new Refusal(
-                Kind.NOT_FOUND,
                 VolumeError.NO_SUCH_IMAGE,
                 "the library has no image named '" + name + "'",
                 Fix.hactl("image", "list")));
@@ -305,7 +299,6 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
     long free = facts(node).freeBytes();
     if (bytes > free) {
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.IMAGE_NO_SPACE,
           "%s needs %s, but %s has only %s for images in %s"
               .formatted(
@@ -349,6 +342,6 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
   }
 
   static Refusal busy(String message) {
-    return new Refusal(Kind.CONFLICT, VolumeError.IMAGE_BUSY, message, Fix.hactl("jobs"));
+    return new Refusal(VolumeError.IMAGE_BUSY, message, Fix.hactl("jobs"));
   }
 }

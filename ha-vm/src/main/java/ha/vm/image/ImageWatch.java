@@ -87,8 +87,8 @@ public final class ImageWatch {
     }
     ClusterRecord record = library.record();
     Set<String> active =
-        record.jobs().stream()
-            .filter(job -> job.state().isActive())
+        record
+            .activeJobs()
             .flatMap(job -> ImageDetail.of(job).stream())
             .map(ImageDetail::fileId)
             .collect(Collectors.toSet());

@@ -2,7 +2,6 @@ package ha.vm.job;
 
 import ha.agents.guest.ConfiguredVm;
 import ha.agents.vm.VmParameters;
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.VmErrors;
 import ha.api.job.VolumeError;
@@ -131,7 +130,6 @@ public record VmEntry(JobContext context, ResourceId name) {
 
   private Refusal notConvertible(String reason) {
     return new Refusal(
-        Kind.REFUSED,
         VolumeError.VM_UNSUPPORTED,
         "cannot convert " + name + ": " + reason,
         Fix.advice("keep the VM as a resource, which continues to work"));

@@ -1,6 +1,5 @@
 package ha.vm.job;
 
-import ha.api.ApiError.Kind;
 import ha.api.job.VolumeError;
 import ha.jobs.LockScope;
 import ha.model.ResourceId;
@@ -24,18 +23,13 @@ public record VmJobs(ClusterRecord record) {
           job -> job.plan().vmName().stream().toList(),
           job ->
               LockScope.busy(
-                  Kind.REFUSED,
-                  VolumeError.VM_BUSY,
-                  job,
-                  "working on " + job.plan().vmName().orElseThrow()));
+                  VolumeError.VM_BUSY, job, "working on " + job.plan().vmName().orElseThrow()));
 
   /** Includes the VMs that jobs are creating, so that MAC addresses stay unique. */
   public Stream<VmRecord> recordedAndPlanned() {
     return Stream.concat(
         record.vms().stream(),
-        record.jobs().stream()
-            .filter(job -> job.state().isActive())
-            .flatMap(job -> job.plan().target().flatMap(VmTarget::record).stream()));
+        record.activeJobs().flatMap(job -> job.plan().target().flatMap(VmTarget::record).stream()));
   }
 
   public Optional<Job> active(ResourceId vm) {

@@ -71,7 +71,7 @@ public final class VmLeaderSteps {
       ManagedVolume volume = context.record().volume(vm.volume()).orElseThrow();
       new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));
       ManagedVolume ready = volume.withComplete(true);
-      entries.add(new LedgerEntry.VolumeChanged(context.at(), volume.name(), Optional.of(ready)));
+      entries.add(context.recorded(ready));
       entries.addAll(context.defines(name) ? List.of() : initialRole());
     }
     boolean converts = job.plan().kind() == JobKind.CONVERT_VM;

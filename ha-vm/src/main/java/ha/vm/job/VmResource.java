@@ -1,6 +1,5 @@
 package ha.vm.job;
 
-import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.api.job.VolumeError;
 import ha.jobs.JobContext;
@@ -20,7 +19,6 @@ public record VmResource(JobContext context, PlannedVm vm, ManagedVolume volume)
   public static void requireFreeName(JobContext context, ResourceId name) throws Refusal {
     if (context.defines(name)) {
       throw new Refusal(
-          ApiError.Kind.CONFLICT,
           VolumeError.VM_EXISTS,
           "the configuration already has a resource named '" + name + "'",
           Fix.advice("choose another name for the VM"));

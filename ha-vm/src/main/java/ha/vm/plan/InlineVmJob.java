@@ -17,7 +17,6 @@ import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.storage.job.VolumeResources;
 import ha.storage.plan.DiskChanges;
-import ha.storage.plan.NewVolumes;
 import ha.storage.plan.Preflight;
 import ha.storage.plan.VolumePlans;
 import ha.vm.CloudInitFiles;
@@ -37,14 +36,13 @@ record InlineVmJob(Preflight preflight, JobDraft draft, VmHosts hosts, CreateVm 
     ManagedVolume disk =
         existing.isPresent()
             ? existing.get()
-            : new DiskChanges(context, preflight)
-                .prepared(
-                    new NewVolumes(context, preflight, request.target())
-                        .allocate(
-                            spec.volume(request.name()),
-                            diskBytes(),
-                            Optional.empty(),
-                            Optional.empty()));
+            : new DiskChanges(preflight)
+                .newVolume(
+                    request.target(),
+                    spec.volume(request.name()),
+                    diskBytes(),
+                    Optional.empty(),
+                    Optional.empty());
     VmRecord record = InlineVms.record(request.name(), spec, platform, disk);
     ManagedVolume volume =
         spec.cloudInit() ? disk.withSeed(Optional.of(new CloudInitFiles(record).seed())) : disk;

@@ -15,7 +15,6 @@ import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSizes;
 import ha.model.vm.VmSpec;
-import ha.storage.plan.Preflight;
 import ha.vm.InlineVms;
 import ha.vm.VmPlanner;
 import java.util.LinkedHashSet;
@@ -72,7 +71,7 @@ public final class RequestedSpecs {
     for (String key : request.settings().keySet()) {
       if (group(key).effect() == VmKeyGroup.ChangeEffect.CREATION
           && !isFurtherImage(request, key)) {
-        throw Preflight.invalid(
+        throw Refusal.invalid(
             "'" + key + "' cannot be given with --set",
             "use its own option, or describe the VM in a file for hactl apply");
       }
@@ -125,7 +124,7 @@ public final class RequestedSpecs {
       if (names == null || parts.length != 2) {
         group(path);
       } else if (!names.remove(parts[1])) {
-        throw Preflight.invalid(
+        throw Refusal.invalid(
             "'" + parts[1] + "' is not one of the " + parts[0] + " of " + request.name(),
             "to list them, run: hactl vm show " + request.name());
       }
@@ -147,7 +146,7 @@ public final class RequestedSpecs {
   private static VmKeyGroup group(String path) throws Refusal {
     return VmKeyGroup.of(path)
         .orElseThrow(() ->
-            Preflight.invalid(
+            Refusal.invalid(
                 "'" + path + "' is not a setting of a VM",
                 "use "
                     + String.join(", ", VmKeyGroup.SETTINGS.keys().names())

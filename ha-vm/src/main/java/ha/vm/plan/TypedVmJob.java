@@ -99,7 +99,7 @@ final class TypedVmJob {
     List<NodeName> online = context.online(pair);
     nodes = creates || online.isEmpty() || !RESIZE.containsAll(changes) ? pair : online;
     hosts = new VmHosts(preflight, nodes, Optional.of(spec.hypervisor()));
-    disks = new DiskChanges(context, preflight);
+    disks = new DiskChanges(preflight);
     this.preflight = preflight;
   }
 
@@ -223,8 +223,7 @@ final class TypedVmJob {
     }
     ManagedVolume volume = planner.volume().get();
     if (planner.record().isEmpty() && spec.cloudInit() && volume.seed().isEmpty()) {
-      throw Preflight.invalid(
-          "cloud-init needs a new volume", "set 'cloud-init: false' for " + name);
+      throw Refusal.invalid("cloud-init needs a new volume", "set 'cloud-init: false' for " + name);
     }
     if (!newDisks.isEmpty()) {
       volume = disks.add(volume, newDisks);
@@ -295,7 +294,7 @@ final class TypedVmJob {
     Optional<Integer> number =
         vm.disk(disk).filter(VmDevice::detached).flatMap(VmDevice::volumeNumber);
     if (number.isEmpty() || !disks.volumes().isEmpty()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           number.isEmpty()
               ? name + " has no detached disk named '" + disk + "'"
               : "a disk cannot be deleted while another one is added or grown",

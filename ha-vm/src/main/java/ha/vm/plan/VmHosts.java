@@ -1,6 +1,5 @@
 package ha.vm.plan;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.job.HostInventory;
 import ha.api.job.VmHost;
@@ -95,7 +94,6 @@ public final class VmHosts {
     for (Map.Entry<NodeName, HypervisorFacts> host : facts.entrySet()) {
       if (host.getValue().domains().contains(name.value())) {
         throw new Refusal(
-            Kind.CONFLICT,
             VolumeError.VM_EXISTS,
             host.getKey() + " already has a VM named '" + name + "'",
             Fix.advice("choose another name for the new VM"),
@@ -186,7 +184,7 @@ public final class VmHosts {
   private String cpuModel(Optional<String> wanted) throws Refusal {
     if (hypervisor() == HypervisorType.XEN) {
       if (wanted.isPresent()) {
-        throw Preflight.invalid("Xen has no named CPU models", "omit --cpu-model");
+        throw Refusal.invalid("Xen has no named CPU models", "omit --cpu-model");
       }
       return "";
     }
@@ -216,7 +214,7 @@ public final class VmHosts {
             .filter(name -> wanted.map(name::equals).orElse(!NetworkBridges.isPrivate(name)))
             .toList();
     if (candidates.size() > 1) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the nodes have several network bridges", "add --bridge " + Phrases.any(candidates));
     } else if (candidates.isEmpty()) {
       throw unsuitable(
@@ -292,7 +290,7 @@ public final class VmHosts {
               + " several files and you trust it, merge them with qemu-img convert");
     }
     if (wanted.filter(bytes -> bytes < found.bytes()).isPresent()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the disk in the image has "
               + Sizes.rounded(found.bytes())
               + ", which is more than the size of the disk '"
@@ -364,10 +362,10 @@ public final class VmHosts {
   }
 
   private static Refusal unsuitable(String message, Fix... fixes) {
-    return new Refusal(Kind.REFUSED, VolumeError.VM_HOST_UNSUITABLE, message, fixes);
+    return new Refusal(VolumeError.VM_HOST_UNSUITABLE, message, fixes);
   }
 
   private static Refusal unusable(String message, String advice) {
-    return new Refusal(Kind.REFUSED, VolumeError.VM_SOURCE_UNUSABLE, message, Fix.advice(advice));
+    return new Refusal(VolumeError.VM_SOURCE_UNUSABLE, message, Fix.advice(advice));
   }
 }

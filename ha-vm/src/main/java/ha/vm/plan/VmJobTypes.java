@@ -153,7 +153,6 @@ public final class VmJobTypes {
       Optional<String> problem = host.vm().flatMap(VmHost::problem);
       if (problem.isPresent()) {
         throw new Refusal(
-            ApiError.Kind.REFUSED,
             VolumeError.VM_HOST_UNSUITABLE,
             host.node() + " could not start " + vm.name() + ": " + problem.get(),
             Fix.advice("correct the settings of the VM, or prepare the node"));

@@ -5,11 +5,10 @@ import ha.api.job.CloudInitSettings;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.model.ResourceId;
+import ha.model.key.TextForms;
 import ha.model.ledger.EntryLimits;
 import ha.model.vm.LibraryImage;
 import ha.model.vm.VmSizes;
-import ha.storage.plan.Preflight;
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,7 +81,7 @@ public final class VmOptions {
         "an SSH key is not a public key in the format of OpenSSH",
         "use the key in a file such as ~/.ssh/id_ed25519.pub");
     require(
-        guest.address().stream().allMatch(VmOptions::isAddressWithPrefix),
+        guest.address().stream().allMatch(TextForms::hasPrefix),
         "'" + guest.address().orElse("") + "' is not an IP address with a prefix length",
         "use a value such as 10.0.0.50/24");
     require(
@@ -92,33 +91,15 @@ public final class VmOptions {
     for (String address :
         Stream.concat(guest.gateway().stream(), guest.nameServers().stream()).toList()) {
       require(
-          isAddress(address),
+          TextForms.isAddress(address),
           "'" + address + "' is not an IP address",
           "use a value such as 10.0.0.254");
     }
   }
 
-  private static boolean isAddressWithPrefix(String text) {
-    String[] parts = text.split("/", -1);
-    return parts.length == 2
-        && isAddress(parts[0])
-        && parts[1].matches("[1-9]\\d{0,2}")
-        && Integer.parseInt(parts[1]) <= (text.contains(":") ? 128 : 32);
-  }
-
-  /** Java also accepts short forms such as 10.1, which cloud-init does not. */
-  private static boolean isAddress(String text) {
-    try {
-      String canonical = InetAddress.ofLiteral(text).getHostAddress();
-      return canonical.equals(text) || text.matches("[0-9A-Fa-f]*:[0-9A-Fa-f:]+");
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
-  }
-
   private static void require(boolean valid, String message, String advice) throws Refusal {
     if (!valid) {
-      throw Preflight.invalid(message, advice);
+      throw Refusal.invalid(message, advice);
     }
   }
 }

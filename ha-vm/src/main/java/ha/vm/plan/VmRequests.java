@@ -1,7 +1,6 @@
 package ha.vm.plan;
 
 import ha.agents.guest.ConfiguredVm;
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.ResourceStatus.State;
@@ -80,7 +79,6 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
     if (existing.isEmpty()
         && (context.defines(volume) || context.record().volume(volume).isPresent())) {
       throw new Refusal(
-          Kind.CONFLICT,
           VolumeError.VOLUME_EXISTS,
           "the volume or resource '" + volume + "' already exists",
           Fix.advice("choose another name, or use the volume with --volume " + volume),
@@ -185,7 +183,7 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
   private Optional<JobPlan> apply(ApplyVm request) throws Refusal, InvalidVmException {
     ResourceId name = request.name();
     if (request.yaml().isPresent() && !draft.isDryRun()) {
-      throw Preflight.invalid("'yaml' is only for a dry run", "apply the configuration first");
+      throw Refusal.invalid("'yaml' is only for a dry run", "apply the configuration first");
     }
     VmSpec spec =
         request.yaml().isPresent()
@@ -289,7 +287,6 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
     ResourceId name = request.name();
     if (context.record().revision().orElseThrow().number() != request.base()) {
       throw new Refusal(
-          Kind.CONFLICT,
           RequestError.CONFIGURATION_CONFLICT,
           "someone else changed the configuration",
           Fix.advice("repeat the command"));
@@ -303,7 +300,7 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
                     && context.members().contains(request.node()))
             .flatMap(next -> ConfiguredVm.named(next, name))
             .orElseThrow(() ->
-                Preflight.invalid(
+                Refusal.invalid(
                     "the request must add "
                         + name
                         + " as a resource, name an online node, and keep the section 'vms'",
@@ -335,7 +332,6 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
               .findFirst()
               .orElseThrow(() ->
                   new Refusal(
-                      Kind.REFUSED,
                       RequestError.WRONG_VOLUME,
                       name + " has no volume with the ID " + id,
                       Fix.hactl("vm", "show", name)));

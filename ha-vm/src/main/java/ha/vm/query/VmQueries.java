@@ -1,7 +1,6 @@
 package ha.vm.query;
 
 import ha.agents.guest.ConfiguredVm;
-import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.NodeAttributes;
 import ha.api.Refusal;
@@ -140,10 +139,6 @@ public final class VmQueries {
   }
 
   private static Refusal busy(String message) {
-    return new Refusal(
-        ApiError.Kind.TIMED_OUT,
-        RequestError.DAEMON_BUSY,
-        message,
-        Fix.advice("retry in a few seconds"));
+    return new Refusal(RequestError.DAEMON_BUSY, message, Fix.advice("retry in a few seconds"));
   }
 }

@@ -76,7 +76,6 @@ public record VmResizePlanner(ClusterApi cluster) {
   private static VmDefinition inlineDefinition(ConfiguredVm vm) throws Refusal {
     if (vm.file().isPresent()) {
       throw new Refusal(
-          ApiError.Kind.REFUSED,
           VolumeError.VM_UNSUPPORTED,
           vm.name() + " is defined in " + vm.file().get() + ", which the cluster does not change",
           Fix.hactl("restart", vm.name()).after("edit that file on every node, and run"));
@@ -87,11 +86,7 @@ public record VmResizePlanner(ClusterApi cluster) {
   private static void requireSizes(long bytes, int cpus) throws Refusal {
     Optional<String> problem = VmSizes.problem(bytes, cpus);
     if (problem.isPresent()) {
-      throw new Refusal(
-          ApiError.Kind.USAGE,
-          RequestError.INVALID_ARGUMENT,
-          problem.get(),
-          Fix.advice("use values such as 4 GiB of memory and 2 CPUs"));
+      throw Refusal.invalid(problem.get(), "use values such as 4 GiB of memory and 2 CPUs");
     }
   }
 

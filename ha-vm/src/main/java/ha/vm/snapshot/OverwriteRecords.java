@@ -1,7 +1,6 @@
 package ha.vm.snapshot;
 
 import ha.api.Refusal;
-import ha.api.ResourceStatus.State;
 import ha.jobs.JobContext;
 import ha.jobs.LeaderHandlers;
 import ha.jobs.LeaderStep;
@@ -65,12 +64,11 @@ public record OverwriteRecords(JobContext context, Job job, LeaderStep step) {
   }
 
   private LedgerEntry marked(Optional<String> title) {
-    return new LedgerEntry.VolumeChanged(
-        context.at(), volume().name(), Optional.of(volume().withHalfWritten(title)));
+    return context.recorded(volume().withHalfWritten(title));
   }
 
   private boolean isPromotedOnWriter() {
-    return context.state().apply(volume().name(), writer()) == State.PROMOTED;
+    return context.isPromoted(volume().name(), writer());
   }
 
   /** The node of the next step that is not the leader's. */

@@ -38,9 +38,7 @@ public record OverwriteSteps(ManagedVolume volume, NodeName writer) {
                 context.replica(volume.name(), node).isPresent()
                     && !context.isOnStandby(node)
                     && !context.isMarked(volume.name(), node))
-            .min(
-                Comparator.comparing(
-                    node -> context.state().apply(volume.name(), node) != State.PROMOTED))
+            .min(Comparator.comparing(node -> !context.isPromoted(volume.name(), node)))
             .orElseThrow(() ->
                 Preflight.notReady(
                     "the job must write to '%s' on %s, but the volume cannot be promoted there"

@@ -51,9 +51,7 @@ public final class SnapshotKeeper {
             record.volumes().stream()
                 .flatMap(volume -> volume.snapshots().stream())
                 .map(VolumeSnapshot::spec),
-            record.jobs().stream()
-                .filter(job -> job.state().isActive())
-                .flatMap(job -> job.plan().snapshot().stream()))
+            record.activeJobs().flatMap(job -> job.plan().snapshot().stream()))
         .filter(spec -> spec.nodes().contains(node))
         .forEach(spec -> ids.add(spec.id()));
     return ids;

@@ -12,7 +12,6 @@ import ha.model.volume.SnapshotSpec;
 import ha.model.volume.VolumeSnapshot;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The leader's steps for a snapshot. */
 public record SnapshotRecords(JobContext context, Job job) {
@@ -39,7 +38,6 @@ public record SnapshotRecords(JobContext context, Job job) {
     if (exists) {
       all.add(SnapshotFindings.taken(job));
     }
-    return new LedgerEntry.VolumeChanged(
-        context.at(), volume.name(), Optional.of(volume.withSnapshots(all)));
+    return context.recorded(volume.withSnapshots(all));
   }
 }

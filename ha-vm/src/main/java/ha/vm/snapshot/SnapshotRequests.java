@@ -47,7 +47,7 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     ResourceId vm = request.name();
     String name = request.snapshot();
     if (!NAME.matcher(name).matches()) {
-      throw Preflight.invalid(
+      throw Refusal.invalid(
           "the name of a snapshot has 1 to 40 letters, digits, dots, underscores or hyphens, and"
               + " starts with a letter or digit",
           "use a name such as before-upgrade");
@@ -55,7 +55,6 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     ManagedVolume volume = idleVolume(configured(vm));
     if (volume.snapshot(name).isPresent()) {
       throw new Refusal(
-          Kind.CONFLICT,
           VolumeError.SNAPSHOT_EXISTS,
           vm + " already has a snapshot named '" + name + "'",
           Fix.advice("choose another name"),
@@ -63,7 +62,6 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     }
     if (volume.snapshots().size() >= VolumeSnapshot.MAX_PER_VOLUME) {
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.SNAPSHOT_LIMIT,
           "%s already has %d snapshots, and each one slows down its writes"
               .formatted(vm, volume.snapshots().size()),
@@ -94,14 +92,12 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     SnapshotSpec snapshot = existing(name, volume, request.snapshot()).spec();
     if (request.id().filter(id -> !id.equals(snapshot.id())).isPresent()) {
       throw new Refusal(
-          Kind.CONFLICT,
           VolumeError.NO_SUCH_SNAPSHOT,
           "the snapshot '" + request.snapshot() + "' was replaced after the confirmation",
           Fix.hactl("vm", "snapshot", "list", name));
     }
     if (snapshot.nodes().isEmpty()) {
       throw new Refusal(
-          Kind.REFUSED,
           VolumeError.SNAPSHOT_UNUSABLE,
           "the snapshot '%s' of %s is no longer valid on any node"
               .formatted(request.snapshot(), name),

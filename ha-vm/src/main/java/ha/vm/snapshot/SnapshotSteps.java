@@ -1,9 +1,7 @@
 package ha.vm.snapshot;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.Replica;
-import ha.api.ResourceStatus.State;
 import ha.api.job.HostInventory.VolumeGroup;
 import ha.api.job.VolumeError;
 import ha.jobs.JobContext;
@@ -62,7 +60,7 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
     JobContext context = preflight.context();
     // A Secondary has every write only for as long as the Primary is connected to it (S15).
     List<NodeName> replicas =
-        current.stream().allMatch(node -> isPrimary(context, volume, node))
+        current.stream().allMatch(node -> context.isPromoted(volume.name(), node))
             ? current
             : volume.nodes();
     for (NodeName node : replicas) {
@@ -129,7 +127,7 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
     List<NodeName> nodes =
         volume.nodes().stream()
             .filter(node -> isCurrent(context, volume, node))
-            .sorted(Comparator.comparing(node -> isPrimary(context, volume, node)))
+            .sorted(Comparator.comparing(node -> context.isPromoted(volume.name(), node)))
             .toList();
     if (nodes.isEmpty()) {
       throw Preflight.notReady(
@@ -143,14 +141,10 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
     Replica replica = context.replica(volume.name(), node).orElse(null);
     return replica != null
         && replica.isUpToDate()
-        && (isPrimary(context, volume, node)
+        && (context.isPromoted(volume.name(), node)
             || (!context.isMarked(volume.name(), node)
                 && context.members().containsAll(volume.nodes())
                 && replica.peers().stream().anyMatch(Replica.Peer::isConnected)));
-  }
-
-  private static boolean isPrimary(JobContext context, ManagedVolume volume, NodeName node) {
-    return context.state().apply(volume.name(), node) == State.PROMOTED;
   }
 
   private static Optional<Refusal> shortage(
@@ -169,7 +163,6 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
       if (free < group.getValue()) {
         return Optional.of(
             new Refusal(
-                Kind.REFUSED,
                 VolumeError.VOLUME_GROUP_FULL,
                 "the volume group '%s' on %s has %s free, but a snapshot of '%s' needs %s"
                     .formatted(

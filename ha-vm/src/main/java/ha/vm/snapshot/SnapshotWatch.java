@@ -64,9 +64,7 @@ public final class SnapshotWatch {
     Set<String> earlier = wanted;
     if (!record.position().equals(before.record().position())) {
       wanted = SnapshotKeeper.wanted(record, self);
-      jobActive =
-          record.jobs().stream()
-              .anyMatch(job -> job.state().isActive() && job.plan().snapshot().isPresent());
+      jobActive = record.activeJobs().anyMatch(job -> job.plan().snapshot().isPresent());
     }
     // Only a daemon that has started completely may undo the work of its predecessor.
     if (jobActive || !recovered.get()) {

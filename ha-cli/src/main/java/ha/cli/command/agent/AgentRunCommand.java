@@ -121,7 +121,6 @@ public final class AgentRunCommand implements Callable<Integer> {
     return Operation.named(operation)
         .orElseThrow(() ->
             new CommandFailure(
-                Kind.USAGE,
                 RequestError.INVALID_ARGUMENT,
                 "there is no operation '" + operation + "'",
                 Fix.advice(

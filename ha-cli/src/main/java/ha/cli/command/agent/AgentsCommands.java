@@ -311,7 +311,6 @@ public record AgentsCommands(Context context) {
         int equals = one.indexOf('=');
         if (equals < 1) {
           throw new CommandFailure(
-              Kind.USAGE,
               RequestError.INVALID_ARGUMENT,
               "'" + one + "' is not in the form NAME=VALUE",
               Fix.advice("use a form such as --with delay=1s"));

@@ -1,6 +1,5 @@
 package ha.cli.command.completion;
 
-import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
@@ -49,7 +48,6 @@ public final class CompletionCommand implements Callable<Integer> {
               case "names" -> names(new Session(context).status());
               default ->
                   throw new CommandFailure(
-                      Kind.USAGE,
                       RequestError.INVALID_ARGUMENT,
                       "no completion for '" + what + "'",
                       Fix.advice("use bash, zsh or fish"));

@@ -1,6 +1,5 @@
 package ha.cli.command.config;
 
-import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.ClusterStatus;
@@ -184,7 +183,6 @@ final class ApplyRunner {
             runner.follow(cursor, accepted, migrations, status -> verdict(excused, status, text)))
         .orElseThrow(() ->
             new CommandFailure(
-                Kind.INTERNAL,
                 RequestError.INTERNAL_ERROR,
                 text + ", but the daemon does not report the progress of the change",
                 Fix.hactl("status")));

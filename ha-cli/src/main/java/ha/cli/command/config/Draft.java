@@ -39,7 +39,6 @@ final class Draft {
       return new Draft(context, Files.write(file, original), original);
     } catch (IOException e) {
       throw new CommandFailure(
-          Kind.INTERNAL,
           RequestError.FILE_NOT_WRITABLE,
           "cannot create a temporary file in " + parent + ": " + e.getMessage(),
           Fix.advice("set TMPDIR to a writable directory"));
@@ -80,7 +79,6 @@ final class Draft {
 
   private static CommandFailure editorFailed(String message) {
     return new CommandFailure(
-        Kind.INVALID,
         RequestError.EDITOR_FAILED,
         message,
         Fix.advice("to use another editor, set VISUAL or EDITOR"));

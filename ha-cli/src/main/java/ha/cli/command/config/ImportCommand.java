@@ -1,7 +1,6 @@
 package ha.cli.command.config;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -122,10 +121,7 @@ public final class ImportCommand implements Callable<Integer> {
   private static CommandFailure wrong(String message, String where) {
     return new CommandFailure(
         ApiError.of(
-                Kind.USAGE,
-                RequestError.INVALID_ARGUMENT,
-                message,
-                Fix.hactl("import", "pacemaker", "cib.xml"))
+                RequestError.INVALID_ARGUMENT, message, Fix.hactl("import", "pacemaker", "cib.xml"))
             .at(where, "pacemaker, heartbeat or keepalived, followed by its configuration file"));
   }
 

@@ -1,7 +1,6 @@
 package ha.cli.command.config;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -62,7 +61,6 @@ record ImportResult(Context context, boolean json) {
       return importing.get();
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(
-          Kind.INVALID,
           RequestError.IMPORT_FAILED,
           String.valueOf(e.getMessage()),
           Fix.advice("correct the file"));
@@ -84,7 +82,6 @@ record ImportResult(Context context, boolean json) {
     } catch (FileAlreadyExistsException e) {
       throw new CommandFailure(
           ApiError.of(
-                  Kind.REFUSED,
                   RequestError.OUTPUT_FILE_EXISTS,
                   "the output file already exists",
                   Fix.advice("choose another name"),
@@ -92,7 +89,6 @@ record ImportResult(Context context, boolean json) {
               .at(to.toString(), ""));
     } catch (IOException e) {
       throw new CommandFailure(
-          Kind.INTERNAL,
           RequestError.FILE_NOT_WRITABLE,
           "cannot write " + to + ": " + e.getMessage(),
           Fix.advice("choose another file"));

@@ -1,6 +1,5 @@
 package ha.cli.command.config;
 
-import ha.api.ApiError.Kind;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -84,8 +83,7 @@ public record ResourceEditCommands(Context context) {
   }
 
   private static CommandFailure invalid(String message, String advice) {
-    return new CommandFailure(
-        Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
+    return new CommandFailure(RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
   }
 
   @Command(

@@ -70,7 +70,6 @@ public record ResourceEditor(Context context, RequestOptions options, PreviewOpt
       }
       // The daemon suggests comparing a file, but the user has none.
       throw new CommandFailure(
-          Kind.CONFLICT,
           RequestError.CONFIGURATION_CONFLICT,
           e.error().message(),
           Fix.advice("repeat the command"));

@@ -55,7 +55,6 @@ public final class ResourceEdits {
     if (group.get().equals(name)
         || existing.filter(found -> !found.value().has(GROUP)).isPresent()) {
       throw new CommandFailure(
-          Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "'" + group.get() + "' is the name of a resource that is not a group",
           Fix.advice("set --group to the name of an existing group, or to a new name"));
@@ -100,7 +99,6 @@ public final class ResourceEdits {
     Optional<List<String>> option = optionPath(resource, key);
     if (with.isEmpty() && option.isEmpty() && GeneratedResources.isVm(edit, name)) {
       throw new CommandFailure(
-          Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "the VM '" + name + "' does not set '" + key + "'",
           Fix.advice(
@@ -113,7 +111,6 @@ public final class ResourceEdits {
               ? "' has both a parameter and an option '"
               : "' does not directly set a parameter or option named '";
       throw new CommandFailure(
-          Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "'" + name + problem + key + "'",
           Fix.hactl("config", "edit"));
@@ -174,7 +171,6 @@ public final class ResourceEdits {
   private void requireFree(String name) {
     if (find(name).isPresent()) {
       throw new CommandFailure(
-          Kind.CONFLICT,
           RequestError.RESOURCE_EXISTS,
           "the resource '" + name + "' already exists",
           Fix.advice("choose another name"),

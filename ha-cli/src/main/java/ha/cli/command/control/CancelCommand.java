@@ -55,7 +55,6 @@ public final class CancelCommand implements Callable<Integer> {
     }
     if (words.size() > 1 && words.stream().anyMatch(word -> word.contains("/"))) {
       throw new CommandFailure(
-          Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "only one request can be canceled at a time",
           Fix.hactl("cancel", words.getFirst()));
@@ -69,7 +68,6 @@ public final class CancelCommand implements Callable<Integer> {
       // A leader that does not know this request cannot parse it, and its errors have no code.
       if (e.error().kind() == Kind.USAGE && e.error().code().isEmpty()) {
         throw new CommandFailure(
-            Kind.REFUSED,
             RequestError.UPGRADE_REQUIRED,
             "the leader runs an older version of the daemon, which cannot cancel requests",
             Fix.hactl("upgrade"),

@@ -1,6 +1,5 @@
 package ha.cli.command.control;
 
-import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.KeyAcceptance;
 import ha.api.KeyRenewal;
@@ -87,7 +86,6 @@ public record KeyCommands(Context context) {
               .findFirst()
               .orElseThrow(() ->
                   new CommandFailure(
-                      ApiError.Kind.NOT_FOUND,
                       RequestError.NO_SUCH_NODE,
                       "there is no node '" + node + "'",
                       Fix.hactl("status")));

@@ -1,7 +1,6 @@
 package ha.cli.command.control;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.NodeStatus;
 import ha.api.Order;
@@ -57,7 +56,6 @@ public final class MaintenanceCommand implements Callable<Integer> {
   public Integer call() {
     if (!isSwitch(onOrOff)) {
       throw new CommandFailure(
-          Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "expected 'on' or 'off', but got '" + onOrOff + "'",
           meant());
@@ -122,7 +120,6 @@ public final class MaintenanceCommand implements Callable<Integer> {
     if (node && resource) {
       throw new CommandFailure(
           ApiError.of(
-                  Kind.USAGE,
                   RequestError.INVALID_ARGUMENT,
                   "'" + plain + "' is the name of both a node and a resource",
                   Fix.hactl("maintenance", onOrOff, "node/" + plain),

@@ -1,7 +1,6 @@
 package ha.cli.command.control;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.NodeStatus;
 import ha.api.Order;
@@ -106,7 +105,6 @@ public record QuorumCommands(Context context) {
       ClusterStatus status = session.status();
       if (status.quorum().held() && !waitsForOwner(status)) {
         throw new CommandFailure(
-            Kind.REFUSED,
             RequestError.QUORUM_ALREADY_HELD,
             "the cluster already has quorum",
             Fix.hactl("status"));
@@ -194,7 +192,6 @@ public record QuorumCommands(Context context) {
       if (waited.isEmpty() || !typed.replace(" ", "").equals(names)) {
         throw new CommandFailure(
             ApiError.of(
-                    Kind.USAGE,
                     RequestError.OFF_NODES_REQUIRED,
                     "you must name the nodes that are powered off",
                     Fix.advice(

@@ -84,7 +84,6 @@ public final class ShutdownCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (!all) {
       throw new CommandFailure(
-          Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "this command shuts down the whole cluster, so it requires --all",
           Fix.hactl("shutdown", "--all"),

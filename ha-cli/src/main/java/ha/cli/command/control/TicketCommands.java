@@ -1,6 +1,5 @@
 package ha.cli.command.control;
 
-import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.Order.TicketOrder;
 import ha.api.RequestError;
@@ -84,7 +83,6 @@ public final class TicketCommands implements Callable<Integer> {
   public Integer call() {
     if (state == TicketOrder.State.REVOKED && until.isGiven()) {
       throw new CommandFailure(
-          ApiError.Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "--until limits how long a ticket is granted, so this option cannot be used with"
               + " 'revoke'",

@@ -1,7 +1,6 @@
 package ha.cli.command.control;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.ConsoleMessages.TokenCreation;
 import ha.api.ConsoleMessages.TokenInfo;
@@ -95,7 +94,6 @@ public record TokenCommands(Context context) {
           Spelling.find(AccessRole.class, role)
               .orElseThrow(() ->
                   new CommandFailure(
-                      ApiError.Kind.USAGE,
                       RequestError.INVALID_ARGUMENT,
                       "'" + role + "' is not a role",
                       Fix.advice("use viewer, operator or admin")));

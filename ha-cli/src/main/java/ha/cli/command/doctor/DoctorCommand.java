@@ -84,7 +84,6 @@ public final class DoctorCommand implements Callable<Integer> {
     if (!known.contains(written)) {
       throw new CommandFailure(
           ApiError.of(
-                  ApiError.Kind.USAGE,
                   RequestError.INVALID_ARGUMENT,
                   "there is no code '" + written + "'",
                   Fix.advice("use the code in square brackets after a finding"))
@@ -92,7 +91,6 @@ public final class DoctorCommand implements Callable<Integer> {
     }
     if (!DoctorCode.mayBeIgnored(code)) {
       throw new CommandFailure(
-          ApiError.Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "'" + code + "' cannot be ignored, because that would hide a cluster that does not work",
           Fix.advice("remove the code from --ignore"));

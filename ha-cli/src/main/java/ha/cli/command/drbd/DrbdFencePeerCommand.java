@@ -1,7 +1,6 @@
 package ha.cli.command.drbd;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
 import ha.api.FencePeerAnswer;
 import ha.api.FencePeerAnswer.Word;
@@ -99,14 +98,12 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
       if (device.isPresent() && drbdadm.isConnected(device.get(), peer)) {
         // Stop retrying, because the next request could fence the reconnected peer.
         throw new CommandFailure(
-            Kind.REFUSED,
             RequestError.FENCE_PEER_REFUSED,
             device.get() + " is connected to " + peer + " again",
             Fix.hactl("drbd", "status"));
       }
     } while (System.nanoTime() - began < timeout.toNanos());
     throw new CommandFailure(
-        Kind.REFUSED,
         RequestError.FENCE_PEER_REFUSED,
         "the peer might still be able to write data: " + last,
         Fix.hactl("status"),
@@ -121,7 +118,6 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
   private void cancelPromotion(Drbdadm drbdadm) {
     if (device.filter(drbdadm::isSecondary).isPresent()) {
       throw new CommandFailure(
-          Kind.REFUSED,
           RequestError.MIGRATION_LINK_LOST,
           peer + " is still Primary; the promotion for the live migration is canceled",
           Fix.hactl("drbd", "status"));

@@ -92,7 +92,6 @@ final class FenceCertificateCommand implements Callable<Integer> {
     FenceDeviceDefinition definition = session.definitions().fenceDevices().get(id);
     if (definition == null || !definition.isRedfish()) {
       throw new CommandFailure(
-          Kind.NOT_FOUND,
           RequestError.NO_SUCH_DEVICE,
           "there is no fence device '" + id + "' with the agent redfish",
           Fix.hactl("config", "show"));
@@ -168,7 +167,6 @@ final class FenceCertificateCommand implements Callable<Integer> {
   }
 
   private static CommandFailure usage(String message, String advice) {
-    return new CommandFailure(
-        Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
+    return new CommandFailure(RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
   }
 }

@@ -1,6 +1,5 @@
 package ha.cli.command.fence;
 
-import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
 import ha.api.FencePasswordChange;
 import ha.api.FencePasswordChanged;
@@ -108,10 +107,7 @@ final class FencePasswordCommand implements Callable<Integer> {
     char[] second = console.readPassword("Repeat the password: ");
     if (first == null || !Arrays.equals(first, second)) {
       throw new CommandFailure(
-          Kind.USAGE,
-          RequestError.INVALID_ARGUMENT,
-          "the passwords do not match",
-          Fix.advice("try again"));
+          RequestError.INVALID_ARGUMENT, "the passwords do not match", Fix.advice("try again"));
     }
     return new String(first);
   }
@@ -122,7 +118,6 @@ final class FencePasswordCommand implements Callable<Integer> {
       return text.lines().findFirst().orElse("");
     } catch (IOException e) {
       throw new CommandFailure(
-          Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "the password cannot be read: " + e.getMessage(),
           Fix.advice("enter it again"));
@@ -132,7 +127,6 @@ final class FencePasswordCommand implements Callable<Integer> {
   private static String given(String password) {
     if (password.isEmpty()) {
       throw new CommandFailure(
-          Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "no password was given",
           Fix.advice("type the password at the prompt, or pass it on standard input"));

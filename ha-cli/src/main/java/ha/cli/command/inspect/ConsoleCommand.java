@@ -1,6 +1,5 @@
 package ha.cli.command.inspect;
 
-import ha.api.ApiError;
 import ha.api.ConsoleClosed;
 import ha.api.ConsoleLink;
 import ha.api.ConsoleMessages.ConsoleSwitch;
@@ -68,7 +67,6 @@ public final class ConsoleCommand implements Callable<Integer> {
     Session session = new Session(context);
     if (Stream.of(close, enable, disable).filter(given -> given).count() > 1) {
       throw new CommandFailure(
-          ApiError.Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "--close, --enable and --disable cannot be combined",
           Fix.advice("use one option at a time"));

@@ -1,6 +1,5 @@
 package ha.cli.command.support;
 
-import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Order;
@@ -52,7 +51,6 @@ public final class RequestRunner {
     String answer = canAsk() ? context.ask("Reason (" + why + "): ") : "";
     if (answer.isBlank()) {
       throw new CommandFailure(
-          Kind.USAGE,
           RequestError.REASON_REQUIRED,
           "a reason is required: " + why,
           Fix.advice("add --reason TEXT"));

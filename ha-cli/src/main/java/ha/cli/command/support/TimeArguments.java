@@ -1,7 +1,6 @@
 package ha.cli.command.support;
 
 import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -65,7 +64,6 @@ public final class TimeArguments {
     } catch (DateTimeException | IllegalArgumentException e) {
       throw new CommandFailure(
           ApiError.of(
-                  Kind.USAGE,
                   RequestError.INVALID_TIME,
                   "'" + text + "' is not a valid time",
                   Fix.advice("correct the time"))

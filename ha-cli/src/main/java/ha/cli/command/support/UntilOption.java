@@ -1,6 +1,5 @@
 package ha.cli.command.support;
 
-import ha.api.ApiError.Kind;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -37,7 +36,6 @@ public final class UntilOption {
     Instant end = TimeArguments.ahead(text, context);
     if (!end.isAfter(context.now())) {
       throw new CommandFailure(
-          Kind.USAGE,
           RequestError.INVALID_TIME,
           "'" + text + "' is in the past",
           Fix.advice("give a later time, or a duration such as 2h"));

@@ -228,7 +228,6 @@ final class NodeUpgrade {
     return last.node(node)
         .orElseThrow(() ->
             new CommandFailure(
-                Kind.NOT_FOUND,
                 RequestError.NO_SUCH_NODE,
                 node + " is no longer in the configuration",
                 Fix.hactl("status")));

@@ -5,7 +5,6 @@ import ha.agents.libvirt.LibvirtDefinition;
 import ha.agents.vm.VmDefinition;
 import ha.agents.vm.VmParameters;
 import ha.agents.xen.XenDefinition;
-import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.NodeStatus;
@@ -216,7 +215,6 @@ final class AdoptVmCommand implements Callable<Integer> {
         .map(xml -> new LibvirtDefinition(xml.strip() + "\n"))
         .orElseThrow(() ->
             new CommandFailure(
-                ApiError.Kind.NOT_FOUND,
                 VolumeError.NO_SUCH_VM,
                 "neither libvirt nor Xen has a running VM named '" + name + "' on this node",
                 Fix.advice("run the command as root on the node that runs the VM")));
@@ -224,9 +222,6 @@ final class AdoptVmCommand implements Callable<Integer> {
 
   private CommandFailure unsupported(String reason, String advice) {
     return new CommandFailure(
-        ApiError.Kind.REFUSED,
-        VolumeError.VM_UNSUPPORTED,
-        "cannot adopt " + name + ": " + reason,
-        Fix.advice(advice));
+        VolumeError.VM_UNSUPPORTED, "cannot adopt " + name + ": " + reason, Fix.advice(advice));
   }
 }

@@ -1,7 +1,6 @@
 package ha.cli.command.vm;
 
 import ha.agents.guest.ConfiguredVm;
-import ha.api.ApiError;
 import ha.api.BackupHealth;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
@@ -116,7 +115,6 @@ record ClusterVm(
           ownership.volumeAt(disk).filter(volume -> !volumes().contains(volume));
       if (foreign.isPresent()) {
         throw new CommandFailure(
-            ApiError.Kind.REFUSED,
             RequestError.WRONG_VOLUME,
             disk
                 + " belongs to the volume "

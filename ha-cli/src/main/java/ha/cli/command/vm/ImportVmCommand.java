@@ -1,6 +1,5 @@
 package ha.cli.command.vm;
 
-import ha.api.ApiError.Kind;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.cli.CommandFailure;
@@ -130,13 +129,11 @@ final class ImportVmCommand implements Callable<Integer> {
                   : "The file has no checksums to verify."));
     } catch (InvalidVmException e) {
       throw new CommandFailure(
-          Kind.INVALID,
           VolumeError.OVA_INVALID,
           file + " cannot be imported, because " + e.getMessage(),
           remedy());
     } catch (IOException e) {
       throw new CommandFailure(
-          Kind.REFUSED,
           VolumeError.VM_SOURCE_UNUSABLE,
           file + " cannot be read: " + e,
           Fix.advice("check the file's permissions and its disk, and repeat the command"));

@@ -1,6 +1,5 @@
 package ha.cli.command.vm;
 
-import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.RequestError;
@@ -88,7 +87,6 @@ record LegacyVmSteps(
         .ask(Endpoints.MANAGED_VOLUMES).volumes().stream()
             .noneMatch(volume -> volume.id().equals(confirmed.id()))) {
       throw new CommandFailure(
-          ApiError.Kind.CONFLICT,
           RequestError.CLUSTER_STATE_CHANGED,
           name
               + " was removed, but another command has already deleted its volume "

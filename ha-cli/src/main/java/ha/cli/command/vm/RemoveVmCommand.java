@@ -1,7 +1,6 @@
 package ha.cli.command.vm;
 
 import ha.agents.guest.ConfiguredVm;
-import ha.api.ApiError;
 import ha.api.Order;
 import ha.api.PlanSummary;
 import ha.api.job.VolumeError;
@@ -124,7 +123,6 @@ final class RemoveVmCommand implements Callable<Integer> {
         || !vm.config().disks().stream()
             .allMatch(disk -> vm.volumes().stream().anyMatch(volume -> volume.isAt(disk)))) {
       throw new CommandFailure(
-          ApiError.Kind.REFUSED,
           VolumeError.VM_UNSUPPORTED,
           "not all disks of " + name + " are volumes that the cluster has created",
           Fix.advice("omit --delete-disks, and delete the disks yourself"));
@@ -133,7 +131,6 @@ final class RemoveVmCommand implements Callable<Integer> {
       List<ResourceId> others = otherUsers(vm, volume);
       if (!others.isEmpty()) {
         throw new CommandFailure(
-            ApiError.Kind.REFUSED,
             VolumeError.VOLUME_IN_USE,
             "the volume '" + volume.name() + "' is also used by " + Phrases.all(others),
             keep);

@@ -1,6 +1,5 @@
 package ha.cli.command.vm;
 
-import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.job.VmResizePlan;
 import ha.api.job.VmResizeRequest;
@@ -91,7 +90,6 @@ final class ResizeVmCommand implements Callable<Integer> {
     vm.requireOwnDisks(byName);
     if (vm.config().disks().size() != 1 || vm.volumes().size() != 1) {
       throw new CommandFailure(
-          ApiError.Kind.REFUSED,
           VolumeError.VM_UNSUPPORTED,
           "--disk needs a VM with one disk, on a volume that the cluster has created",
           byName);

@@ -173,7 +173,6 @@ final class SetUpBackupCommand implements Callable<Integer> {
             : RepositoryAddress.parse(repository))
         .orElseThrow(() ->
             new CommandFailure(
-                Kind.USAGE,
                 RequestError.INVALID_ARGUMENT,
                 repository == null ? "the repository is missing" : "the repository is not valid",
                 Fix.advice("use " + RepositoryAddress.EXPECTED)));
@@ -196,7 +195,6 @@ final class SetUpBackupCommand implements Callable<Integer> {
       String[] parts = rule.split("=", 2);
       if (parts.length < 2 || !periods.contains(parts[0]) || parts[1].isEmpty()) {
         throw new CommandFailure(
-            Kind.USAGE,
             RequestError.INVALID_ARGUMENT,
             "'" + rule + "' is not a valid value for --keep",
             Fix.advice("use " + Phrases.any(periods) + " with a number, such as daily=14"));
@@ -225,11 +223,7 @@ final class SetUpBackupCommand implements Callable<Integer> {
     for (Finding finding : session.ask(Endpoints.APPLY, request).findings()) {
       if (finding.severity() == Finding.Severity.ERROR) {
         throw new CommandFailure(
-            ApiError.of(
-                    Kind.USAGE,
-                    RequestError.INVALID_ARGUMENT,
-                    finding.message(),
-                    Fix.advice(finding.fix()))
+            ApiError.of(RequestError.INVALID_ARGUMENT, finding.message(), Fix.advice(finding.fix()))
                 .at("", finding.expected()));
       }
     }

@@ -1,6 +1,5 @@
 package ha.cli.command.vm;
 
-import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
@@ -87,7 +86,6 @@ public record VmCommands(Context context) {
               .findFirst()
               .orElseThrow(() ->
                   new CommandFailure(
-                      ApiError.Kind.REFUSED,
                       VolumeError.VM_UNSUPPORTED,
                       "no disk of " + name + " is a volume that the cluster has created",
                       Fix.advice("set up the keys with ssh-keygen and ssh-copy-id")));

@@ -1,6 +1,5 @@
 package ha.cli.command.volume;
 
-import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.job.JobMessages.JobCancel;
 import ha.api.job.JobMessages.JobList;
@@ -55,10 +54,7 @@ public final class JobsCommand implements Callable<Integer> {
         .findFirst()
         .orElseThrow(() ->
             new CommandFailure(
-                ApiError.Kind.NOT_FOUND,
-                VolumeError.NO_SUCH_JOB,
-                "there is no job " + id,
-                Fix.hactl("jobs")));
+                VolumeError.NO_SUCH_JOB, "there is no job " + id, Fix.hactl("jobs")));
   }
 
   @Command(

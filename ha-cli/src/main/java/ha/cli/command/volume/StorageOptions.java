@@ -1,6 +1,5 @@
 package ha.cli.command.volume;
 
-import ha.api.ApiError;
 import ha.api.RequestError;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.cli.CommandFailure;
@@ -87,7 +86,6 @@ public final class StorageOptions {
   }
 
   public static CommandFailure usage(String message, String advice) {
-    return new CommandFailure(
-        ApiError.Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
+    return new CommandFailure(RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
   }
 }

@@ -1,6 +1,5 @@
 package ha.cli.command.volume;
 
-import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
@@ -33,14 +32,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code hactl volume}. */
-public final class VolumeCommands {
+public record VolumeCommands(Context context) {
   private static final ResourceId NONE = new ResourceId("none");
 
-  private final Context context;
 
-  public VolumeCommands(Context context) {
-    this.context = context;
-  }
 
   public CommandLine group() {
     return CommandGroup.of(
@@ -79,7 +74,6 @@ public final class VolumeCommands {
         .findFirst()
         .orElseThrow(() ->
             new CommandFailure(
-                ApiError.Kind.NOT_FOUND,
                 VolumeError.NO_SUCH_VOLUME,
                 "there is no volume named '" + name + "'",
                 Fix.hactl("volume", "list")));

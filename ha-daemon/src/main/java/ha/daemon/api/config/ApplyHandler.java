@@ -1,8 +1,5 @@
 package ha.daemon.api.config;
-import ha.membership.agreement.Build;
-import ha.model.key.Key;
 
-import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.NodeNeeds;
@@ -18,6 +15,7 @@ import ha.daemon.api.whatif.FailoverCheck;
 import ha.daemon.call.CallResult;
 import ha.daemon.controller.leader.ObsoleteFailures;
 import ha.daemon.controller.plan.Decider;
+import ha.membership.agreement.Build;
 import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -26,6 +24,7 @@ import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.MigrationSettings;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.SourcePosition;
+import ha.model.key.Key;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Removal;
@@ -172,7 +171,6 @@ public final class ApplyHandler {
     ReadResult read = reader.apply("cluster.yaml", yaml);
     if (read.definitions().isEmpty()) {
       throw new Refusal(
-          Kind.INVALID,
           VolumeError.VOLUME_CONFIGURATION_INVALID,
           "the changed configuration would be invalid: "
               + read.error().map(Finding::message).orElse(""),
@@ -201,7 +199,6 @@ public final class ApplyHandler {
   private static void requireCurrentBase(ApplyRequest request, long base) throws Refusal {
     if (request.base().isPresent() && request.base().get() != base) {
       throw new Refusal(
-          Kind.CONFLICT,
           RequestError.CONFIGURATION_CONFLICT,
           "someone else changed the configuration: the current revision is "
               + base
@@ -270,7 +267,6 @@ public final class ApplyHandler {
       throws Refusal {
     if (used && s.format() < format) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.UPGRADE_REQUIRED,
           what + " is not supported until every node runs a newer version of the daemon",
           Fix.hactl("status")
@@ -278,17 +274,40 @@ public final class ApplyHandler {
     }
   }
 
-
-
   /** Refuses keys and values that an older daemon of the cluster could not read. */
-private static void requireReadable(ApiView s, String yaml, Definitions next) throws Refusal {
-Optional<Key> key = s.format() < Build.NEWEST ? YamlReader.keyNewerThan(s.format(), yaml) : Optional.empty();
-if (key.isPresent()) { requireFormat(key.get().since(), true, "'" + key.get().name() + "'", s); }
-requireFormat(Formats.SILENCES, next.cluster().range().written(), "a minimum or maximum for 'detection'", s);
-requireFormat(Formats.REDFISH, next.fenceDevices().values().stream().anyMatch(FenceDeviceDefinition::isRedfish), "the fence agent 'redfish'", s);
-requireFormat(Formats.SINGLE_FAILURES, next.vms().values().stream().anyMatch(VmSpec::usesLibraryOrOva), "an image from the library or from an OVA", s);
-long linkCounts = next.nodes().values().stream().filter(NodeDefinition::hasLinks).map(node -> node.links().size()).distinct().count();
-requireFormat(Formats.SINGLE_FAILURES, linkCounts > 1 && !next.witnesses().isEmpty(), "a witness with fewer links than the servers", s); }
+  private static void requireReadable(ApiView s, String yaml, Definitions next) throws Refusal {
+    Optional<Key> key =
+        s.format() < Build.NEWEST ? YamlReader.keyNewerThan(s.format(), yaml) : Optional.empty();
+    if (key.isPresent()) {
+      requireFormat(key.get().since(), true, "'" + key.get().name() + "'", s);
+    }
+    requireFormat(
+        Formats.SILENCES,
+        next.cluster().range().written(),
+        "a minimum or maximum for 'detection'",
+        s);
+    requireFormat(
+        Formats.REDFISH,
+        next.fenceDevices().values().stream().anyMatch(FenceDeviceDefinition::isRedfish),
+        "the fence agent 'redfish'",
+        s);
+    requireFormat(
+        Formats.SINGLE_FAILURES,
+        next.vms().values().stream().anyMatch(VmSpec::usesLibraryOrOva),
+        "an image from the library or from an OVA",
+        s);
+    long linkCounts =
+        next.nodes().values().stream()
+            .filter(NodeDefinition::hasLinks)
+            .map(node -> node.links().size())
+            .distinct()
+            .count();
+    requireFormat(
+        Formats.SINGLE_FAILURES,
+        linkCounts > 1 && !next.witnesses().isEmpty(),
+        "a witness with fewer links than the servers",
+        s);
+  }
 
   /** Refuses a configuration that is valid in itself but unsafe for the running cluster. */
   private static void requireHarmless(ApiView s, String yaml, Definitions next) throws Refusal {
@@ -300,7 +319,6 @@ requireFormat(Formats.SINGLE_FAILURES, linkCounts > 1 && !next.witnesses().isEmp
     String name = now.cluster().name();
     if (!next.cluster().name().equals(name)) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.CLUSTER_NAME_CHANGED,
           "the cluster name cannot be changed from "
               + name

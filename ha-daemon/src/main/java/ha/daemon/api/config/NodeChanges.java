@@ -1,6 +1,5 @@
 package ha.daemon.api.config;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
@@ -52,7 +51,6 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
     if (!holding.isEmpty()) {
       NodeName node = holding.first();
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.REMOVED_NODE_NOT_OFF,
           "cannot remove "
               + node
@@ -122,7 +120,6 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
     SortedSet<NodeName> fresh = new TreeSet<>(missing);
     fresh.removeAll(before.voters());
     throw new Refusal(
-        Kind.REFUSED,
         RequestError.CHANGE_LOSES_QUORUM,
         "the cluster would lose quorum with this change: "
             + after.votesOf(here)
@@ -138,7 +135,6 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
   private void requireSurvivorKeepsQuorum(boolean sameVoters) throws Refusal {
     if (!sameVoters || !next.cluster().lastMan()) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.CHANGE_LOSES_QUORUM,
           "this server runs alone, and would lose quorum if the voting nodes or 'last-man-standing'"
               + " changed",

@@ -1,6 +1,5 @@
 package ha.daemon.api.config;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
@@ -75,7 +74,6 @@ final class ResourceChanges {
         Optional<String> change = change(kept);
         if (change.isPresent()) {
           throw new Refusal(
-              Kind.REFUSED,
               RequestError.RESOURCE_CHANGE_UNSAFE,
               "this configuration "
                   + change.get()
@@ -100,7 +98,6 @@ final class ResourceChanges {
             && before.containsKey(id)
             && !after.containsKey(id)) {
           throw new Refusal(
-              Kind.REFUSED,
               RequestError.RESOURCE_CHANGE_UNSAFE,
               "this configuration removes or renames " + id + ", which is being migrated",
               Fix.advice("wait until the live migration has ended, then apply again"));

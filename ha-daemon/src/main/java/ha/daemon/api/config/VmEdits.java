@@ -81,8 +81,6 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
     return new VmEdits(previews, omitted, risks);
   }
 
-  
-
   /** Adds the effects of jobs, which the scheduler's plan does not contain. */
   PlanSummary addedTo(PlanSummary plan, Definitions next, ApiView view) {
     List<PlanSummary.Step> steps = new ArrayList<>(plan.steps());

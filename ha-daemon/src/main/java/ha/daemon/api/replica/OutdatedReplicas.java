@@ -1,6 +1,5 @@
 package ha.daemon.api.replica;
 
-import ha.api.ApiError.Kind;
 import ha.api.Order;
 import ha.api.Refusal;
 import ha.api.Replica;
@@ -73,7 +72,6 @@ public record OutdatedReplicas(ApiView situation, Definitions definitions) {
     for (OverrideFact fact : situation.record().overrides()) {
       if (fact.override() instanceof ReplicaBehind behind && isRenamed(behind, next)) {
         throw new Refusal(
-            Kind.REFUSED,
             RequestError.OUTDATED_REPLICA_RENAMED,
             "cannot rename "
                 + behind.resource()

@@ -62,7 +62,6 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
   private void requireOther(NodeName peer, String namedIn) throws Refusal {
     if (!definitions.nodes().containsKey(peer) || peer.equals(call.askedAt())) {
       throw new Refusal(
-          Kind.NOT_FOUND,
           RequestError.FENCE_PEER_UNKNOWN,
           peer + " is not a peer of this node in the cluster",
           Fix.advice(
@@ -80,7 +79,6 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
             .toList();
     if (found.size() != 1) {
       throw new Refusal(
-          Kind.NOT_FOUND,
           RequestError.FENCE_PEER_UNKNOWN,
           "the DRBD resource '"
               + device
@@ -157,7 +155,6 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
   private void requireFitToGoOn(ResourceId resource, NodeName node) throws Refusal {
     if (situation.record().override(ReplicaBehind.key(resource, node)).isPresent()) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.FENCE_PEER_REFUSED,
           "the replica on " + node + " is outdated, so it must not continue without its peer",
           Fix.advice("wait until the replica is in sync"),
@@ -165,7 +162,6 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     }
     if (situation.isToBeFenced(node)) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.FENCE_PEER_REFUSED,
           node + " is itself about to be fenced",
           Fix.hactl("fence", "history"));
@@ -183,7 +179,6 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     if (cause == OutdatedCause.DISCONNECTED
         && (isUnseen(resource, node) || isWritable(resource, node))) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.FENCE_PEER_REFUSED,
           "the replica on " + node + " may be promoted",
           Fix.advice("retry in a few seconds"));
@@ -211,7 +206,6 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     requireFitToGoOn(resource, node);
     if (isUnseen(resource, peer)) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.FENCE_PEER_REFUSED,
           "the cluster has not yet checked whether the replica on " + peer + " is promoted",
           Fix.advice("retry in a few seconds"));
@@ -224,7 +218,6 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     }
     if (situation.isHandsOff(peer, definitions)) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.FENCE_PEER_REFUSED,
           "both replicas are promoted, but "
               + peer
@@ -245,7 +238,6 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     Duration timeout = mayBeSecondary(resource, peer) ? ROLE_CHANGE : CONNECTION;
     if (together && request.asking().orElse(timeout).compareTo(timeout) < 0) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.FENCE_PEER_REFUSED,
           "both replicas are promoted and may still reconnect",
           Fix.advice("retry; if the replicas do not reconnect, " + peer + " will be fenced"));

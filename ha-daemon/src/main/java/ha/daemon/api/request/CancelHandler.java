@@ -2,7 +2,6 @@ package ha.daemon.api.request;
 
 import static ha.daemon.api.request.OperatorRequestHandler.accepted;
 
-import ha.api.ApiError.Kind;
 import ha.api.Order;
 import ha.api.Refusal;
 import ha.api.RequestError;
@@ -63,7 +62,6 @@ record CancelHandler(ApiView situation, Definitions definitions, String author) 
             .map(one -> Fix.hactl("cancel", one.key()))
             .toArray(Fix[]::new);
     return new Refusal(
-        Kind.NOT_FOUND,
         RequestError.NO_SUCH_REQUEST,
         "there is no pending request '" + key + "'",
         meant.length > 0
@@ -93,7 +91,6 @@ record CancelHandler(ApiView situation, Definitions definitions, String author) 
 
   private static Refusal notCancelable(NodeName node, String why) {
     return new Refusal(
-        Kind.REFUSED,
         RequestError.FENCE_NOT_CANCELABLE,
         "cannot cancel the request to fence " + node + ": " + why,
         Fix.hactl("fence", "history"));

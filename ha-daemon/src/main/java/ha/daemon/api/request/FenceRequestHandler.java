@@ -2,7 +2,6 @@ package ha.daemon.api.request;
 
 import static ha.daemon.api.request.OperatorRequestHandler.accepted;
 
-import ha.api.ApiError.Kind;
 import ha.api.Order;
 import ha.api.Refusal;
 import ha.api.RequestError;
@@ -30,7 +29,6 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
   ToCommit fence(NodeName node, Order.FenceOrder o) throws Refusal {
     if (definitions.witnesses().contains(node)) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.FENCE_REQUEST_REFUSED,
           node + " is a witness: it runs no resources and is never fenced",
           Fix.run("systemctl", "stop", "had").after("to stop the witness, run on " + node));
@@ -39,7 +37,6 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
     others.remove(node);
     if (node.equals(situation.self()) && !Electorate.of(definitions).hasQuorum(others, _ -> true)) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.FENCE_REQUEST_REFUSED,
           "no other node can fence "
               + node
@@ -89,7 +86,6 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
     NodeFact fact = situation.record().node(node);
     if (situation.reports().containsKey(node) && situation.leading().isPresent()) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.NODE_NOT_OFF,
           node + " is not powered off: it is online and responding",
           Fix.hactl("standby", node),

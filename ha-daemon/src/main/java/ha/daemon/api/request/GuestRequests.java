@@ -1,6 +1,5 @@
 package ha.daemon.api.request;
 
-import ha.api.ApiError.Kind;
 import ha.api.Order;
 import ha.api.Refusal;
 import ha.api.RequestError;
@@ -27,7 +26,6 @@ record GuestRequests(ApiView situation, ResourceDefinition resource, String auth
     requireVm(order, Role.STOPPED, "--force");
     if (situation.format() < Formats.TYPED_VMS) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.UPGRADE_REQUIRED,
           "a forced stop requires this version on all nodes",
           Fix.hactl("upgrade"));
@@ -58,7 +56,6 @@ record GuestRequests(ApiView situation, ResourceDefinition resource, String auth
       List<DiskOverlay> overlays = DiskOverlay.of(situation.record(), vm.id());
       if (!overlays.isEmpty()) {
         throw new Refusal(
-            Kind.REFUSED,
             RequestError.VM_DISK_OUTDATED,
             vm.id() + " would not start again: " + overlays.getFirst().text(),
             Fix.hactl("status").after("merge the overlay first; for the command, run"));
@@ -72,12 +69,10 @@ record GuestRequests(ApiView situation, ResourceDefinition resource, String auth
             && Stream.of(HypervisorType.values())
                 .anyMatch(type -> vm.agent().equals(AgentRef.builtIn(type.agent())));
     if (!isVm || order.role() != role) {
-      throw new Refusal(
-          Kind.USAGE,
-          RequestError.INVALID_ARGUMENT,
+      throw Refusal.invalid(
           "%s applies only to the %s of a VM with the agent libvirt or xen"
               .formatted(option, role == Role.STOPPED ? "stop" : "start"),
-          Fix.advice("omit " + option));
+          "omit " + option);
     }
   }
 }

@@ -80,7 +80,6 @@ public record LeaderlessRequests(ApiView situation, String author) {
     Optional<NodeName> peer = onlyOtherVoter(situation);
     if (situation.definitions().isPresent() && !peer.equals(Optional.of(node))) {
       throw new Refusal(
-          Kind.NO_QUORUM,
           RequestError.NO_LEADER,
           "the cluster has no quorum, so it cannot record that %s is powered off, and it may power that node on later"
               .formatted(node),
@@ -93,7 +92,6 @@ public record LeaderlessRequests(ApiView situation, String author) {
     Optional<String> loss = situation.quorum().takeover().flatMap(TakeoverStatus::possibleLoss);
     if (loss.isPresent() && !order.acceptDataLoss().orElse(false)) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.DATA_LOSS_NOT_ACCEPTED,
           node + " may have continued alone: " + loss.get(),
           TakeoverProblems.afterExpiry(
@@ -115,7 +113,6 @@ public record LeaderlessRequests(ApiView situation, String author) {
         && electorate.get().otherOfTwo(situation.self()).isEmpty()
         && !canBecomeSurvivor()) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.CANNOT_FORCE_QUORUM,
           "quorum can be forced only with two voting nodes, or two servers and a witness, but the"
               + " voters are "
@@ -156,7 +153,6 @@ public record LeaderlessRequests(ApiView situation, String author) {
     waitedFor().ifPresent(known::addAll);
     if (node.equals(situation.self())) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.NODE_NOT_OFF,
           node + " is the node that you are connected to, so it is not powered off",
           Fix.advice("specify the other node"));
@@ -167,7 +163,6 @@ public record LeaderlessRequests(ApiView situation, String author) {
     requireSilent(node, situation);
     if (waitedFor().filter(missing -> !missing.contains(node)).isPresent()) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.NODE_NOT_OFF,
           node + " is not powered off: it still responds",
           Fix.hactl("status").after("check the logs of both nodes, and run"));
@@ -182,10 +177,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
       List<Fix> fixes = new ArrayList<>(s.diagnosis().fixes(node));
       fixes.add(Fix.advice("power off " + node + " and repeat the command"));
       throw new Refusal(
-          Kind.REFUSED,
-          RequestError.NODE_NOT_OFF,
-          node + " is not off: " + why.get(),
-          fixes.toArray(Fix[]::new));
+          RequestError.NODE_NOT_OFF, node + " is not off: " + why.get(), fixes.toArray(Fix[]::new));
     }
   }
 

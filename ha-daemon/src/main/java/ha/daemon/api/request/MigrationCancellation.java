@@ -1,6 +1,5 @@
 package ha.daemon.api.request;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
@@ -34,7 +33,6 @@ record MigrationCancellation(ApiView situation, Primitive vm, String author) {
       }
     }
     throw new Refusal(
-        Kind.NOT_FOUND,
         RequestError.NO_SUCH_REQUEST,
         "no Xen or libvirt migration of '" + vm.id() + "' is running",
         Fix.hactl("status"),
@@ -62,7 +60,6 @@ record MigrationCancellation(ApiView situation, Primitive vm, String author) {
     if (!FailureRules.reaction(vm, migration, situation.whileLeading(), situation.at())
         .equals(Optional.of("stay"))) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.MIGRATION_NOT_CANCELABLE,
           "canceling the migration would restart '" + vm.id() + "'",
           Fix.advice("first add this to the resource: operations: {migrate_to: {on-fail: stay}}"));

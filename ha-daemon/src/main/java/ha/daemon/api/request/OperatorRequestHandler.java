@@ -67,7 +67,6 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   private void requireNotExpired(OperatorOverride override) throws Refusal {
     if (override.expires().filter(situation.at()::isAfter).isPresent()) {
       throw new Refusal(
-          Kind.USAGE,
           RequestError.INVALID_TIME,
           "the end time "
               + override.expires().get()
@@ -82,7 +81,6 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     long used = situation.record().overrides().stream().mapToLong(o -> o.reason().length()).sum();
     if (reason.length() > SHORT_REASON && used + reason.length() > MAX_ALL_REASONS) {
       throw new Refusal(
-          Kind.USAGE,
           RequestError.REQUEST_TOO_LARGE,
           "the total length of the reasons for all active overrides would exceed "
               + MAX_ALL_REASONS
@@ -131,7 +129,6 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
           fencing().confirm(o.off().getFirst(), o.reason());
       case Order.LeadAloneOrder ignored ->
           throw new Refusal(
-              Kind.REFUSED,
               RequestError.QUORUM_ALREADY_HELD,
               "the cluster already has quorum and a leader",
               Fix.hactl("status"));
@@ -159,7 +156,6 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     }
     if (from.isEmpty()) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.NOTHING_TO_MOVE,
           o.resource() + " is not running, so it cannot be moved",
           Fix.hactl("explain", o.resource()));
@@ -167,7 +163,6 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     Optional<NodeName> unfit = o.to().filter(to -> !canHost(to));
     if (unfit.isPresent()) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.MOVE_TARGET_UNAVAILABLE,
           "cannot move "
               + o.resource()
@@ -346,7 +341,6 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     }
     if (!known.contains(o.ticket())) {
       throw new Refusal(
-          Kind.NOT_FOUND,
           RequestError.NO_SUCH_TICKET,
           "no constraint uses the ticket '" + o.ticket() + "'",
           known.isEmpty()
@@ -395,11 +389,9 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   private ToCommit lift(OperatorOverride override, String reason, String text, String otherwise)
       throws Refusal {
     if (override.expires().isPresent()) {
-      throw new Refusal(
-          Kind.USAGE,
-          RequestError.INVALID_ARGUMENT,
+      throw Refusal.invalid(
           "--until sets the end time of an override, but this command does not create one",
-          Fix.advice("omit --until"));
+          "omit --until");
     }
     String key = override.key();
     if (situation.record().override(key).isEmpty() && ofCopied(key).findAny().isEmpty()) {

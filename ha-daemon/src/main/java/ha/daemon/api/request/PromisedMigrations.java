@@ -1,6 +1,5 @@
 package ha.daemon.api.request;
 
-import ha.api.ApiError;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.PlanSummary;
@@ -148,7 +147,6 @@ public final class PromisedMigrations {
           && notFound.contains(probe.resource().base())
           && mayMove(order, probe)) {
         throw new Refusal(
-            ApiError.Kind.CONFLICT,
             RequestError.CLUSTER_STATE_CHANGED,
             "the cluster is still checking whether %s runs on %s, so the request could interrupt it; nothing was changed"
                 .formatted(probe.resource(), probe.node()),
@@ -174,7 +172,6 @@ public final class PromisedMigrations {
             .toList();
     if (!unexpected.isEmpty()) {
       throw new Refusal(
-          ApiError.Kind.CONFLICT,
           RequestError.CLUSTER_STATE_CHANGED,
           "the request would now interrupt "
               + Phrases.list(unexpected)

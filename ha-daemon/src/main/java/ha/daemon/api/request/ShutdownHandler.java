@@ -1,6 +1,5 @@
 package ha.daemon.api.request;
 
-import ha.api.ApiError.Kind;
 import ha.api.Order;
 import ha.api.Refusal;
 import ha.api.RequestError;
@@ -29,7 +28,6 @@ record ShutdownHandler(ApiView situation, Order.ShutdownOrder order, String auth
     ShutdownRequest request = request();
     if (situation.format() < Formats.CLUSTER_SHUTDOWN) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.UPGRADE_REQUIRED,
           "a cluster shutdown requires this version on all nodes",
           Fix.run("systemctl", "poweroff").after("on all nodes at the same time, run"),
@@ -62,7 +60,6 @@ record ShutdownHandler(ApiView situation, Order.ShutdownOrder order, String auth
     if (deadline.compareTo(ShutdownRequest.MIN_DEADLINE) < 0
         || deadline.compareTo(ShutdownRequest.MAX_DEADLINE) > 0) {
       throw new Refusal(
-          Kind.USAGE,
           RequestError.INVALID_TIME,
           "the deadline must be between %s and %s"
               .formatted(

@@ -88,7 +88,8 @@ public final class FenceHistoryBuilder {
         LedgerEntry.CLUSTER,
         lost.how(),
         last.map(NodeLoss.FailedFence::cause).orElse(""),
-        lost.failedFences().size());
+        lost.failedFences().size(),
+        Optional.empty());
   }
 
   private boolean isWaitedFor(LedgerEntry.NodeLost lost) {

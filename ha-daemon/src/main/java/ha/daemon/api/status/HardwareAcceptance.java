@@ -1,6 +1,5 @@
 package ha.daemon.api.status;
 
-import ha.api.ApiError;
 import ha.api.NodeHardware;
 import ha.api.NodeHardware.Source;
 import ha.api.Refusal;
@@ -39,7 +38,6 @@ public record HardwareAcceptance(List<LedgerEntry> entries, String text) {
     if (missing.isEmpty()) {
       if (readings.of(node).filter(HardwareAcceptance::listsAllParts).isEmpty()) {
         throw new Refusal(
-            ApiError.Kind.REFUSED,
             RequestError.HARDWARE_NOT_READ,
             "the cluster has no complete hardware readings of " + node,
             Fix.hactl("status", "--node", node)

@@ -106,7 +106,6 @@ public record IdentityView(ApiView situation, Definitions definitions) {
   public List<LedgerEntry> clear(NodeName node, String author, String reason) throws Refusal {
     if (situation.format() < Formats.DEVICE_IDENTITY) {
       throw new Refusal(
-          Kind.REFUSED,
           RequestError.UPGRADE_REQUIRED,
           "this command requires the current version on every node",
           Fix.hactl("upgrade"));

@@ -134,7 +134,8 @@ final class ResourceTree {
         List.of(),
         List.of(),
         List.of(),
-        definition.parts().stream().map(part -> status(part, mine)).toList());
+        definition.parts().stream().map(part -> status(part, mine)).toList(),
+        Optional.empty());
   }
 
   private ResourceStatus primitive(

@@ -1,6 +1,5 @@
 package ha.daemon.api.view;
 
-import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.ClusterStatus.Waiting;
 import ha.api.MetricFacts;
@@ -68,40 +67,6 @@ public record ApiView(
 
   private static final Duration FENCE_DEADLINE = Duration.ofMinutes(15);
 
-  /** A view in which everything is recorded. */
-  public ApiView(
-      Instant at,
-      NodeName self,
-      ClusterRecord record,
-      Optional<Definitions> definitions,
-      Term term,
-      Optional<NodeName> leader,
-      Optional<LeaderView> leading,
-      NodeReport own,
-      QuorumStatus quorum,
-      SortedMap<NodeName, List<LinkStatus>> links,
-      SortedMap<NodeName, Program> programs,
-      int format,
-      MetricFacts.Counts counts) {
-    this(
-        at,
-        self,
-        record,
-        definitions,
-        term,
-        leader,
-        leading,
-        own,
-        quorum,
-        links,
-        programs,
-        format,
-        counts,
-        List.of(),
-        Set.of(),
-        List.of());
-  }
-
   /**
    * A node's daemon.
    *
@@ -162,14 +127,12 @@ public record ApiView(
   public Refusal noLeader() {
     if (leader.isPresent()) {
       return new Refusal(
-          Kind.NO_QUORUM,
           RequestError.LEADER_CHANGED,
           "the leader changed to " + leader.get() + " during the request",
           Fix.advice("retry the command"));
     }
     List<Fix> fixes = quorum.waiting().map(Waiting::fixes).orElse(List.of(Fix.hactl("status")));
     return new Refusal(
-        Kind.NO_QUORUM,
         RequestError.NO_LEADER,
         "the cluster has no leader: " + quorum.reason(),
         fixes.toArray(Fix[]::new));

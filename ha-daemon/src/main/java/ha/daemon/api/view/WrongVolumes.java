@@ -1,6 +1,5 @@
 package ha.daemon.api.view;
 
-import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.StatusProblem;
@@ -34,10 +33,7 @@ public final class WrongVolumes {
               old.resource().equals(conflict.resource())
                   && old.device().equals(conflict.device()))) {
         throw new Refusal(
-            ApiError.Kind.REFUSED,
-            RequestError.WRONG_VOLUME,
-            "in the new configuration, " + conflict.text(),
-            FIX);
+            RequestError.WRONG_VOLUME, "in the new configuration, " + conflict.text(), FIX);
       }
     }
   }

@@ -1,6 +1,5 @@
 package ha.daemon.api.whatif;
 
-import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.WhatIfAnswer;
@@ -66,20 +65,12 @@ public final class WhatIfHandler {
       throws Refusal {
     Definitions definitions = s.whileLeading();
     if (request.lost().isEmpty()) {
-      throw new Refusal(
-          Kind.USAGE,
-          RequestError.INVALID_ARGUMENT,
-          "the field 'lost' is empty",
-          Fix.advice("send {\"lost\": [\"NODE\"]}"));
+      throw Refusal.invalid("the field 'lost' is empty", "send {\"lost\": [\"NODE\"]}");
     }
     Electorate electorate = Electorate.of(definitions);
     for (NodeName node : request.lost()) {
       if (!electorate.nodes().containsKey(node)) {
-        throw new Refusal(
-            Kind.NOT_FOUND,
-            RequestError.NO_SUCH_NODE,
-            "no node '" + node + "'",
-            Fix.hactl("status"));
+        throw new Refusal(RequestError.NO_SUCH_NODE, "no node '" + node + "'", Fix.hactl("status"));
       }
     }
     return predict(request.lost(), s, definitions, s.planInputs(definitions), decider)

@@ -15,14 +15,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** Records the attributes that members report, if they differ from the cluster state. */
-final class MemberAttributes {
-  private final SortedMap<NodeName, MemberState> members;
-  private final PendingEntries entries;
+record MemberAttributes(SortedMap<NodeName, MemberState> members, PendingEntries entries) {
 
-  MemberAttributes(SortedMap<NodeName, MemberState> members, PendingEntries entries) {
-    this.members = members;
-    this.entries = entries;
-  }
 
   void record(ClusterRecord record, NodeName node, String name, Optional<String> value, Step step) {
     if (name.equals(WatchdogReport.ATTRIBUTE)) {

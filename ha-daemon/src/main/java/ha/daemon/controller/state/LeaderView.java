@@ -23,16 +23,6 @@ public record LeaderView(
     List<DeferredAction> heldBack,
     FormerConfigurations former,
     Set<NodeName> restarting) {
-  /** A view that cannot look up removed resources. */
-  public LeaderView(
-      Term term,
-      Plan plan,
-      SortedMap<NodeName, NodeReport> members,
-      boolean settled,
-      Set<NodeName> waitingFor,
-      List<DeferredAction> heldBack) {
-    this(term, plan, members, settled, waitingFor, heldBack, FormerConfigurations.NONE, Set.of());
-  }
 
   /** Whether the node is lost, and the leader waits for its daemon instead of fencing it. */
   public boolean awaitsRestart(NodeName node) {

@@ -1,6 +1,5 @@
 package ha.daemon.runtime.host;
 
-import ha.api.ApiError;
 import ha.api.DoctorFinding;
 import ha.api.Endpoints;
 import ha.api.NodeCheckup;
@@ -47,7 +46,6 @@ public record HostCheckup(NodeConfig config, Function<ApiCall, CompletableFuture
         .map(definitions -> ApiReply.ok(check(definitions)))
         .orElseGet(() ->
             ApiReply.failed(
-                ApiError.Kind.INVALID,
                 RequestError.NO_CONFIGURATION,
                 "the node cannot read the current configuration",
                 Fix.hactl("config", "show")));

@@ -1,6 +1,5 @@
 package ha.daemon.runtime.host;
 
-import ha.api.ApiError;
 import ha.api.RequestError;
 import ha.daemon.call.ApiReply;
 import ha.model.Durations;
@@ -27,7 +26,6 @@ public final class SharedCheckup {
   public ApiReply answer(Duration timeout) {
     ApiReply late =
         ApiReply.failed(
-            ApiError.Kind.TIMED_OUT,
             RequestError.DAEMON_TIMEOUT,
             "the checks did not finish within " + Durations.rounded(timeout),
             Fix.advice("check the node's load, and whether systemctl and its disks respond"));

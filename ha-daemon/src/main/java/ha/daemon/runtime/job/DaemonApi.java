@@ -38,9 +38,7 @@ record DaemonApi(Function<ApiCall, CompletableFuture<ApiReply>> api, String auth
 
   static final ApiError NO_INVENTORY =
       ApiError.of(
-          ApiError.Kind.TIMED_OUT,
-          RequestError.DAEMON_TIMEOUT,
-          "LVM, DRBD or the hypervisor did not answer in time");
+          RequestError.DAEMON_TIMEOUT, "LVM, DRBD or the hypervisor did not answer in time");
 
   private static final int MAX_SUBMISSIONS = 5;
 

@@ -1,6 +1,5 @@
 package ha.daemon.runtime.messaging;
 
-import ha.api.ApiError;
 import ha.api.ApiJson;
 import ha.api.RequestError;
 import ha.daemon.call.ApiReply;
@@ -47,7 +46,6 @@ final class MessageCodec {
   /** The answer to a call that cannot be forwarded to or from {@code node}. */
   static ApiReply tooLarge(String what, NodeName node) {
     return ApiReply.failed(
-        ApiError.Kind.USAGE,
         RequestError.REQUEST_TOO_LARGE,
         what + " is too large to be sent between nodes",
         Fix.advice("run the command on " + node));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.MetricFacts;
 import ha.daemon.api.view.ApiView;
+import ha.daemon.controller.state.FormerConfigurations;
 import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.NodeReport;
 import ha.membership.agreement.Build;
@@ -78,7 +79,9 @@ final class ReplicaTiebreakerTest {
             new TreeMap<>(Map.of(ALICE, alice, BOB, bob)),
             true,
             Set.of(),
-            List.of());
+            List.of(),
+            FormerConfigurations.NONE,
+            Set.of());
     ApiView view =
         new ApiView(
             Instant.EPOCH,
@@ -93,7 +96,10 @@ final class ReplicaTiebreakerTest {
             new TreeMap<>(),
             new TreeMap<>(),
             Build.NEWEST,
-            MetricFacts.Counts.NONE);
+            MetricFacts.Counts.NONE,
+            List.of(),
+            Set.of(),
+            List.of());
     ReplicaTiebreaker tiebreaker = new ReplicaTiebreaker(view, DEFINITIONS);
     return Stream.of(ALICE, BOB)
         .filter(node ->

@@ -8,6 +8,7 @@ import ha.daemon.controller.state.HostProblem;
 import ha.daemon.controller.state.NodeReport;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,10 @@ class HostWarningsTest extends HandlerScene {
             s.links(),
             s.programs(),
             s.format(),
-            s.counts());
+            s.counts(),
+            List.of(),
+            Set.of(),
+            List.of());
 
     assertThat(new StatusBuilder(view).problems())
         .filteredOn(problem -> problem.text().startsWith("on alice, "))

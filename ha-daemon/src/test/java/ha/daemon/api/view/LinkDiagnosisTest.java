@@ -20,6 +20,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.plan.Answer.Remedy;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +59,10 @@ class LinkDiagnosisTest extends HandlerScene {
         links,
         s.programs(),
         s.format(),
-        s.counts());
+        s.counts(),
+        List.of(),
+        Set.of(),
+        List.of());
   }
 
   private List<StatusProblem> problems(ApiView s) {

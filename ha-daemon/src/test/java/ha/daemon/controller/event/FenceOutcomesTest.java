@@ -17,6 +17,7 @@ import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FenceOutcomesTest {
@@ -30,7 +31,8 @@ class FenceOutcomesTest {
         OnPhase.NOT_ASKED,
         List.of(attempts),
         Duration.ofSeconds(3),
-        "in vain");
+        "in vain",
+        Optional.empty());
   }
 
   /** In a two-node cluster, retries back off after a device failure, but not after a refusal. */

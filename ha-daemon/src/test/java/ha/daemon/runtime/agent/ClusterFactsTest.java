@@ -100,6 +100,9 @@ final class ClusterFactsTest {
         Optional.empty(),
         name.equals(BOB) ? kept : List.of(),
         Optional.empty(),
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -140,10 +143,14 @@ final class ClusterFactsTest {
                     copy(1, ALICE, State.UNPROMOTED, changing)),
                 List.of(),
                 List.of(),
-                List.of())),
+                List.of(),
+                Optional.empty())),
         orders,
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        List.of());
   }
 
   @Test

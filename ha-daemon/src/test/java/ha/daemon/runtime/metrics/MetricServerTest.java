@@ -53,7 +53,8 @@ final class MetricServerTest {
               new TreeMap<>(),
               List.of(),
               MetricFacts.Counts.NONE,
-              new TreeMap<>()));
+              new TreeMap<>(),
+              List.of()));
 
   private final InetSocketAddress address;
   private final AtomicInteger calls = new AtomicInteger();

@@ -15,7 +15,9 @@ final class Aliases {
   static void check(List<Yaml.Entry> entries, Keys keys, Findings findings) {
     for (Yaml.Entry entry : entries) {
       Key key = keys.byName().get(entry.key());
-if (key != null && key.since() > 0) { findings.uses(key); }
+      if (key != null && key.since() > 0) {
+        findings.uses(key);
+      }
       if (key == null || !key.isRenamed()) {
         continue;
       }

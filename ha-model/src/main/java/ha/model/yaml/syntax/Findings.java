@@ -1,8 +1,7 @@
 package ha.model.yaml.syntax;
-import java.util.Optional;
-import ha.model.key.Key;
 
 import ha.model.definition.SourcePosition;
+import ha.model.key.Key;
 import ha.model.yaml.syntax.Finding.Severity;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -23,7 +23,7 @@ public final class Findings {
   private final Set<Finding> all = new LinkedHashSet<>();
   private final Map<SourcePosition, ConfusableCharacter> suspects = new LinkedHashMap<>();
   private final Set<Finding> beforeUpgrade = new TreeSet<>();
-private final List<Key> datedKeys = new ArrayList<>();
+  private final List<Key> datedKeys = new ArrayList<>();
   private boolean mild;
 
   /** Records a lookalike. It replaces an error at this position, or else becomes a warning. */
@@ -76,9 +76,13 @@ private final List<Key> datedKeys = new ArrayList<>();
     }
   }
 
-public void uses(Key key) { datedKeys.add(key); }
+  public void uses(Key key) {
+    datedKeys.add(key);
+  }
 
-public Optional<Key> keyNewerThan(int format) { return datedKeys.stream().filter(key -> key.since() > format).findFirst(); }
+  public Optional<Key> keyNewerThan(int format) {
+    return datedKeys.stream().filter(key -> key.since() > format).findFirst();
+  }
 
   /** The errors that {@link #needsUpgrade} has recorded, sorted by source position. */
   public List<Finding> errorsBeforeUpgrade() {
