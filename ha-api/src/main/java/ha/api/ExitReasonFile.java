@@ -18,7 +18,7 @@ public final class ExitReasonFile {
   }
 
   /** Writes the first line of {@code why}. If that fails, only the log has the reason. */
-  public static void tell(Path socket, String why) {
+  public static void write(Path socket, String why) {
     try {
       Files.writeString(file(socket), why.lines().findFirst().orElse(""));
     } catch (IOException e) {

@@ -136,7 +136,7 @@ class ApiClientTest {
   @Test
   void saysWhyTheDaemonEnded() {
     Path socket = directory.resolve("ended.sock");
-    ExitReasonFile.tell(socket, "the watchdog cannot be used\nand more for the log");
+    ExitReasonFile.write(socket, "the watchdog cannot be used\nand more for the log");
     assertThat(unreachable(socket).message())
         .isEqualTo("the daemon is not running: the watchdog cannot be used");
 

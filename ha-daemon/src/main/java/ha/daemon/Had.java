@@ -138,7 +138,7 @@ public final class Had {
       return Daemon.prepare(config, witness).serve(log::drain);
     } catch (StartupException e) {
       log.drain();
-      ExitReasonFile.tell(config.socket(), String.valueOf(e.getMessage()));
+      ExitReasonFile.write(config.socket(), String.valueOf(e.getMessage()));
       throw e;
     }
   }

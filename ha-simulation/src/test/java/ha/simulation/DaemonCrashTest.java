@@ -116,7 +116,7 @@ final class DaemonCrashTest {
       Machine other = host == scene.alice ? scene.bob : scene.alice;
       host.killDaemon(RESTART);
       scene.pass(4);
-      var view = other.daemon().orElseThrow().core().situation();
+      var view = other.daemon().orElseThrow().core().apiView();
       assertThat(new StatusBuilder(view).problems()).anyMatch(p -> p.is(DaemonRestarting.class));
       for (int second = 0; second < 30; second++) {
         scene.pass(1);

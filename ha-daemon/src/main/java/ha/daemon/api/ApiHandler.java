@@ -93,7 +93,7 @@ public final class ApiHandler {
    * Refuses a daemon restart outside maintenance mode, because the exiting daemon would move or
    * stop its resources.
    */
-  public static Optional<ApiReply> refusal(ApiCall call, Supplier<ApiView> situation) {
+  public static Optional<ApiReply> maintenanceRefusal(ApiCall call, Supplier<ApiView> situation) {
     if (Routes.of(call).filter(route -> route.needsMaintenance).isEmpty()) {
       return Optional.empty();
     }
@@ -179,10 +179,10 @@ public final class ApiHandler {
   private static void write(long number, Lane lane, Record answer, List<ApiEffect> out) {
     out.add(
         new ApiEffect.Evaluate(
-            number, lane == Lane.URGENT ? lane : Lane.SHORT, () -> written(answer)));
+            number, lane == Lane.URGENT ? lane : Lane.SHORT, () -> serialized(answer)));
   }
 
-  private static CallResult written(Record answer) {
+  private static CallResult serialized(Record answer) {
     try {
       return CallResult.answered(answer);
     } catch (RuntimeException e) {
@@ -240,7 +240,7 @@ public final class ApiHandler {
             || what instanceof CallResult.Leaderless
             || what instanceof CallResult.NeedsFence;
     boolean stale =
-        (acts && !precondition.isAs(running.ground()))
+        (acts && !precondition.isSameAs(running.ground()))
             || (what instanceof CallResult.ToCommit request
                 && PromisedMigrations.isOutdated(request, situation));
     if (stale && queued.tries() < MAX_ATTEMPTS) {
@@ -361,7 +361,7 @@ public final class ApiHandler {
   }
 
   /** Whether any progress poll is waiting for {@link #afterStep}. */
-  public boolean isAwaited() {
+  public boolean hasProgressPolls() {
     return !waiting.isEmpty();
   }
 

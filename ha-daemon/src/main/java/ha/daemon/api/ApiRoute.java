@@ -52,7 +52,7 @@ public final class ApiRoute<Q extends Record> {
   boolean needsMaintenance;
   int bodyBytes;
   Optional<Class<?>> service = Optional.empty();
-  Function<ApiCall, NodeName> node = ApiCall::askedAt;
+  Function<ApiCall, NodeName> node = ApiCall::receivedBy;
 
   /** A call for an existing node would have been passed to that node. */
   CoreHandler<Q> inCore =

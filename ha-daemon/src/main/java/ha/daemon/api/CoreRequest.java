@@ -97,7 +97,7 @@ record CoreRequest<Q extends Record>(
 
   CallResult apply(ApplyRequest request) throws Refusal {
     require(request.dryRun() ? route.role() : AccessRole.ADMIN);
-    CallResult result = applyHandler.take(request, author(), view, decider);
+    CallResult result = applyHandler.handle(request, author(), view, decider);
     return result instanceof CallResult.NeedsNodeQuery validation
             && lacks(AccessRole.ADMIN).isPresent()
         ? OperatorDryRun.restricted(validation, view, decider)
@@ -105,10 +105,10 @@ record CoreRequest<Q extends Record>(
   }
 
   CallResult fencePeer(FencePeerRequest request) throws Refusal {
-    var alone = WritingAlone.answer(view, raw.askedAt(), request);
+    var alone = WritingAlone.answer(view, raw.receivedBy(), request);
     return alone.isPresent()
         ? CallResult.answered(alone.get())
-        : new ReplicaHandler(view, view.whileLeading(), raw).take(request);
+        : new ReplicaHandler(view, view.requireLeader(), raw).handle(request);
   }
 
   JobHandler jobs() {
@@ -134,7 +134,7 @@ record CoreRequest<Q extends Record>(
   }
 
   ClusterSituation situation() throws Refusal {
-    PlanInputs inputs = view.planInputs(view.whileLeading());
+    PlanInputs inputs = view.planInputs(view.requireLeader());
     return new ClusterSituation(
         view.at(), view.revision(), inputs.definitions(), inputs.snapshot());
   }
@@ -209,23 +209,23 @@ record CoreRequest<Q extends Record>(
 
     if (view.leading().isEmpty()) {
       if (order instanceof Order.ShutdownOrder
-          && (view.leader().isPresent() || !raw.askedAt().equals(view.self()))) {
+          && (view.leader().isPresent() || !raw.receivedBy().equals(view.self()))) {
         throw view.noLeader(); // The leader has just changed, and the caller must retry.
       }
-      return new LeaderlessRequests(view, author()).take(order);
+      return new LeaderlessRequests(view, author()).handle(order);
     }
     Definitions definitions = view.definitions().orElseThrow(() -> noConfiguration(Kind.REFUSED));
     CallResult.ToCommit accepted =
-        new OperatorRequestHandler(view, definitions, author()).take(order);
+        new OperatorRequestHandler(view, definitions, author()).handle(order);
     return PromisedMigrations.addTo(
         MoveTarget.addTo(accepted, view, decider), request, view, decider);
   }
 
   CallResult preview(Order order) throws Refusal {
     require(AccessControl.of(order));
-    Definitions definitions = view.whileLeading();
+    Definitions definitions = view.requireLeader();
     List<LedgerEntry> entries =
-        new OperatorRequestHandler(view, definitions, author()).take(order).entries();
+        new OperatorRequestHandler(view, definitions, author()).handle(order).entries();
     Plan plan = PlanSummaries.planAfter(entries, definitions, view, decider);
     PlanSummary summary = PlanSummaries.of(plan, view);
     SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(plan, view);

@@ -47,7 +47,7 @@ record JobHandler(ApiView view, ApplyHandler apply) {
   }
 
   private JobContext context() throws Refusal {
-    Definitions definitions = view.whileLeading();
+    Definitions definitions = view.requireLeader();
     if (view.format() < Job.FORMAT) {
       throw new Refusal(ApiError.upgradeRequired("jobs are not supported"));
     }

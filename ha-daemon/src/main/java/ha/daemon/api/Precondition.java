@@ -14,7 +14,7 @@ public record Precondition(Term term, Optional<NodeName> leader, ClusterRecord r
   }
 
   /** Whether a request that was validated against {@code former} is still valid. */
-  boolean isAs(Precondition former) {
+  boolean isSameAs(Precondition former) {
     return term.equals(former.term)
         && leader.equals(former.leader)
         && record

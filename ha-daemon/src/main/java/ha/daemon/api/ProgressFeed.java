@@ -25,7 +25,7 @@ public final class ProgressFeed {
   private Supplier<Optional<SortedSet<ResourceId>>> busy = Optional::empty;
 
   /** Sets the source of {@link ProgressPage#busy}. It is queried only when a page is requested. */
-  public void busyFrom(Supplier<Optional<SortedSet<ResourceId>>> source) {
+  public void setBusySource(Supplier<Optional<SortedSet<ResourceId>>> source) {
     busy = source;
   }
 

@@ -123,7 +123,7 @@ public final class Routes {
         .onlyInMaintenance();
     add(Endpoints.NODE_SECRETS, ADMIN)
         .socketOnly()
-        .byNamedNode(SecretCalls.class, (s, c) -> s.take(c.request().step()));
+        .byNamedNode(SecretCalls.class, (s, c) -> s.runStep(c.request().step()));
     add(Endpoints.RENEW_KEY, ADMIN)
         .socketOnly()
         .byReceiver(SecretCalls.class, (s, c) -> s.renewKey(c.request(), c.author()))
@@ -178,7 +178,7 @@ public final class Routes {
         .largeBody();
     add(Endpoints.REPORT_STEP, ADMIN)
         .socketOnly()
-        .byLeader(c -> c.jobs().report(c.request(), c.raw().askedAt()))
+        .byLeader(c -> c.jobs().report(c.request(), c.raw().receivedBy()))
         .in(Lane.DEFINITIONS);
     add(Endpoints.NODE_STORAGE, ADMIN)
         .socketOnly()

@@ -39,7 +39,7 @@ record TokenHandler(ApiView view) {
   }
 
   private ConsoleAccess changeable() throws Refusal {
-    Definitions _ = view.whileLeading();
+    Definitions _ = view.requireLeader();
     if (view.format() < Formats.TOKENS) {
       throw new Refusal(
           ApiError.upgradeRequired("tokens and a permanent console are not supported"));

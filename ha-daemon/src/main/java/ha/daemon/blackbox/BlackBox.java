@@ -112,7 +112,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
   }
 
   /** How the previous daemon ended. Empty if the file has no entries. */
-  public Optional<FormerEnd> formerEnd() {
+  public Optional<FormerEnd> lastExit() {
     return formerEnd;
   }
 
@@ -124,7 +124,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
   }
 
   /** Records that the main loop is running in this incarnation. */
-  public synchronized void beat(Incarnation present) {
+  public synchronized void recordAlive(Incarnation present) {
     incarnation = present;
     if (lastBeat.equals(Instant.EPOCH)) {
       add(Note.Kind.BEGAN, "");

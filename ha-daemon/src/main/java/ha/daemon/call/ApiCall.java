@@ -64,7 +64,7 @@ public record ApiCall(
   }
 
   /** The node that first received the call, as recorded by its daemon. */
-  public NodeName askedAt() {
+  public NodeName receivedBy() {
     return new NodeName(author.substring(author.lastIndexOf('@') + 1));
   }
 

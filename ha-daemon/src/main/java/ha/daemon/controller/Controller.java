@@ -67,15 +67,15 @@ public final class Controller {
   private final Function<String, Optional<Definitions>> reader;
   private final LocalNode local;
   private final LocalShutdown shutdown;
-  private final FencingPriority claim = new FencingPriority();
-  private final StartupHold hold;
+  private final FencingPriority priority = new FencingPriority();
+  private final StartupHold startupHold;
   private final StopWithoutLeader withoutLeader;
   private final RestartWithoutLeader restarts;
-  private final UncleanExit exitUnclean = new UncleanExit();
-  private final OverrideExpiry overrideLifter = new OverrideExpiry();
+  private final UncleanExit uncleanExit = new UncleanExit();
+  private final OverrideExpiry overrideExpiry = new OverrideExpiry();
   private final RecheckTimer recheck = new RecheckTimer();
   private final ClockJumpDetector clockJumps = new ClockJumpDetector();
-  private final EarlyMessages early = new EarlyMessages();
+  private final EarlyMessages earlyMessages = new EarlyMessages();
   private final UnrecordedPowerOns powerOns = new UnrecordedPowerOns();
   private ControllerView view;
 
@@ -102,7 +102,7 @@ public final class Controller {
     this.shutdown = new LocalShutdown(self, local);
     this.withoutLeader = new StopWithoutLeader(shutdown);
     this.restarts = new RestartWithoutLeader(self, local);
-    this.hold = new StartupHold(now.mono());
+    this.startupHold = new StartupHold(now.mono());
     this.view = view(record);
     withoutLeader.begin(now.mono());
   }
@@ -112,7 +112,7 @@ public final class Controller {
    * uncommitted, but they may enable maintenance mode, which the daemon must respect until it has a
    * leader.
    */
-  public void startsWith(ClusterRecord onDisk) {
+  public void setStateOnDisk(ClusterRecord onDisk) {
     viewOnDisk = Optional.of(read(onDisk));
   }
 
@@ -125,7 +125,7 @@ public final class Controller {
 
   private ControllerView view(ClusterRecord record) {
     ControllerView next = read(record);
-    recheck.defined(next.defined());
+    recheck.configure(next.configuration());
     return next;
   }
 
@@ -136,7 +136,7 @@ public final class Controller {
 
   /** The active configuration, if one was applied. */
   public Optional<Definitions> definitions() {
-    return view.defined();
+    return view.configuration();
   }
 
   public NodeReport report() {
@@ -161,7 +161,7 @@ public final class Controller {
             leadership.plan(),
             reports,
             isSettled(),
-            view.isDefined() ? hold.waitingFor(view, reports.keySet(), now.mono()) : Set.of(),
+            view.isConfigured() ? startupHold.waitingFor(view, reports.keySet(), now.mono()) : Set.of(),
             leadership.heldBack(),
             view.former(),
             now.restarting()));
@@ -196,12 +196,12 @@ public final class Controller {
 
   /** Whether this node leads and there is nothing left to do. */
   public boolean isSettled() {
-    return leadership != null && leadership.isSettled() && !pendingPlans.isWaiting(overrideLifter);
+    return leadership != null && leadership.isSettled() && !pendingPlans.isWaiting(overrideExpiry);
   }
 
   /** The resources with a planned or running operation, if this node leads and knows them. */
-  public Optional<SortedSet<ResourceId>> busy() {
-    return leadership == null ? Optional.empty() : leadership.busy();
+  public Optional<SortedSet<ResourceId>> busyResources() {
+    return leadership == null ? Optional.empty() : leadership.busyResources();
   }
 
   /** Processes one event and returns the effects in execution order. */
@@ -214,7 +214,7 @@ public final class Controller {
     boolean awaitsLeader = leader.isEmpty() && now.pledged();
     if (leadership != null) {
       leadership.advance(view, step);
-      overrideLifter.update(leadership, view, pendingPlans, step);
+      overrideExpiry.update(leadership, view, pendingPlans, step);
       receiveOwn(step);
       if (leadership.isReadyToReceive()) {
         leadership.advance(view, step); // Its own confirmation causes no further event.
@@ -222,16 +222,16 @@ public final class Controller {
       }
     } else if (leader.isEmpty() && !awaitsLeader) {
       ControllerView known = viewOnDisk.orElse(view);
-      withoutLeader.consider(local, known, self, pendingPlans, step);
+      withoutLeader.advance(local, known, self, pendingPlans, step);
       if (!local.isLeaving() && withoutLeader.isOverdue(known, step.mono())) {
-        restarts.consider(known, pendingPlans, step);
+        restarts.advance(known, pendingPlans, step);
       }
     }
     if (local.isLeaving() && !awaitsLeader) {
       boolean alone = leadership != null && leadership.members().size() == 1;
       SortedSet<ResourceId> stuck =
-          leader.isPresent() ? local.stopFailed() : withoutLeader.keeps(local);
-      exitUnclean.consider(local, stuck, leader.isPresent() && !alone, step);
+          leader.isPresent() ? local.stopFailed() : withoutLeader.keptResources(local);
+      uncleanExit.exitIfStuck(local, stuck, leader.isPresent() && !alone, step);
     }
     recheck.set(view, step);
     return step.effects();
@@ -247,21 +247,21 @@ public final class Controller {
     switch (event) {
       case CoreEvent.Tick ignored -> tick(step);
       case ControllerEvent.Agreed e -> {
-        agreed(e.news(), step);
+        onAgreement(e.news(), step);
         shutdown.follow(view, step);
       }
       case CoreEvent.ShutdownRequested e -> shutdown.start(e.request(), view, step);
       case ControllerEvent.MoveAppended e -> ifLeading(l -> l.moveAppended(e.token()));
       case ControllerEvent.AppendEnded e -> ifLeading(l -> l.appendEnded(e.token()));
-      case CoreEvent.ControllerSaid e -> received(e.from(), e.message(), step);
+      case CoreEvent.MessageReceived e -> received(e.from(), e.message(), step);
       case CoreEvent.OperationEnded e -> {
-        local.ended(e, step);
-        withAlerts().ifPresent(d -> step.add(new CoreEffect.AlertResult(e.result(), d)));
+        local.operationEnded(e, step);
+        configWithAlerts().ifPresent(d -> step.add(new CoreEffect.AlertResult(e.result(), d)));
       }
       case CoreEvent.Inherited e -> local.inherit(e, step);
-      case CoreEvent.OperationRemarked e -> local.remarked(e.remark(), step);
-      case CoreEvent.StopForced e -> local.forced(e.resource(), e.why(), step);
-      case CoreEvent.AttributeSet e -> local.attribute(e, step);
+      case CoreEvent.OperationRemarked e -> local.reportRemark(e.remark(), step);
+      case CoreEvent.StopForced e -> local.reportForcedStop(e.resource(), e.why(), step);
+      case CoreEvent.AttributeSet e -> local.setAttribute(e, step);
       case CoreEvent.AttributeOrdered e -> local.requestAttributeChange(e, step);
       case CoreEvent.FenceProgressed e -> {
         if (leadership != null) {
@@ -280,7 +280,7 @@ public final class Controller {
           leadership.entries().append(e.entries(), step);
         }
       }
-      case CoreEvent.WokenUp ignored -> {
+      case CoreEvent.RecheckDue ignored -> {
         recheck.fired();
         invalidatePlan();
       }
@@ -289,10 +289,10 @@ public final class Controller {
     }
   }
 
-  private void agreed(AgreementEffect.Notification news, Step step) {
+  private void onAgreement(AgreementEffect.Notification news, Step step) {
     switch (news) {
-      case AgreementEffect.Leading e -> leading(e, step);
-      case AgreementEffect.Following e -> following(e, step);
+      case AgreementEffect.Leading e -> becomeLeader(e, step);
+      case AgreementEffect.Following e -> becomeFollower(e, step);
       case AgreementEffect.Suspended e -> suspended(e, step);
       case AgreementEffect.Committed e ->
           committed(new Position(e.term(), e.index()), e.entry(), step);
@@ -327,20 +327,20 @@ public final class Controller {
     clockJumps.since(step.now()).ifPresent(by -> clockWasSet(by, step));
     local.tick(step);
     shutdown.tick(view, step);
-    claim.changed(local, view.indexed()).ifPresent(step::add);
+    priority.changed(local, view.indexed()).ifPresent(step::add);
     if (leadership != null) {
       leadership.tick(view, step);
     }
   }
 
-  private void leading(AgreementEffect.Leading event, Step step) {
+  private void becomeLeader(AgreementEffect.Leading event, Step step) {
     term = event.term();
     leader = Optional.of(self);
     viewOnDisk = Optional.empty();
     withoutLeader.end();
-    hold.saw(event.members().keySet());
+    startupHold.markSeen(event.members().keySet());
     pendingPlans.drop();
-    leadership = new Leadership(self, event, pendingPlans, hold);
+    leadership = new Leadership(self, event, pendingPlans, startupHold);
     local.follow(term, self, step);
     leadership.begin(view.record(), event.members(), step);
     for (var ended : powerOns.take(event.members().keySet(), view.record())) {
@@ -350,7 +350,7 @@ public final class Controller {
     receiveEarly(step);
   }
 
-  private void following(AgreementEffect.Following event, Step step) {
+  private void becomeFollower(AgreementEffect.Following event, Step step) {
     term = event.term();
     leader = Optional.of(event.leader());
     leadership = null;
@@ -363,7 +363,7 @@ public final class Controller {
   }
 
   private void receiveEarly(Step step) {
-    early.begun(term).forEach(said -> received(said.from(), said.message(), step));
+    earlyMessages.takeFor(term).forEach(said -> received(said.from(), said.message(), step));
   }
 
   private void suspended(AgreementEffect.Suspended event, Step step) {
@@ -380,12 +380,12 @@ public final class Controller {
   private void committed(Position position, LedgerEntry entry, Step step) {
     ClusterRecord was = view.record();
     view = new ControllerView(was.apply(position, entry), view.indexed(), view.former());
-    withAlerts().ifPresent(d -> step.add(new CoreEffect.AlertEntry(entry, was, view.record(), d)));
+    configWithAlerts().ifPresent(d -> step.add(new CoreEffect.AlertEntry(entry, was, view.record(), d)));
     switch (entry) {
       case LedgerEntry.DefinitionsApplied ignored -> {
         Optional<IndexedDefinitions> before = view.indexed();
-        define(view.record(), step);
-        if (leadership != null && before.isPresent() && view.isDefined()) {
+        adoptState(view.record(), step);
+        if (leadership != null && before.isPresent() && view.isConfigured()) {
           leadership
               .entries()
               .append(
@@ -396,7 +396,7 @@ public final class Controller {
       }
       case LedgerEntry.TermBegan e -> {
         if (local.isCurrent(e.members().get(self))) {
-          hold.saw(e.members().keySet());
+          startupHold.markSeen(e.members().keySet());
         }
       }
       case LedgerEntry.VmOperationChanged e when e.operation() instanceof VmMigration -> {
@@ -425,7 +425,7 @@ public final class Controller {
       }
       case LedgerEntry.AttributeChanged e -> {
         if (e.node().equals(self)) {
-          local.recorded(view.record().node(self).incarnation(), e.attribute(), e.value());
+          local.attributeCommitted(view.record().node(self).incarnation(), e.attribute(), e.value());
         }
         if (FenceCheckResult.isAttribute(e.attribute())
             || MigrationProgress.isAttribute(e.attribute())
@@ -445,13 +445,13 @@ public final class Controller {
     }
   }
 
-  private Optional<Definitions> withAlerts() {
-    return view.defined().filter(definitions -> !definitions.alerts().isEmpty());
+  private Optional<Definitions> configWithAlerts() {
+    return view.configuration().filter(definitions -> !definitions.alerts().isEmpty());
   }
 
   private void restored(AgreementEffect.Restored event, Step step) {
     String state = event.state();
-    define(
+    adoptState(
         state.isEmpty()
             ? ClusterRecord.EMPTY
             : EntryLimits.FIELDS.clamp(Json.read(state, ClusterRecord.class)),
@@ -460,14 +460,14 @@ public final class Controller {
   }
 
   /** Adopts a cluster state whose configuration may have changed. */
-  private void define(ClusterRecord record, Step step) {
+  private void adoptState(ClusterRecord record, Step step) {
     view = view(record);
-    view.defined().ifPresent(d -> step.add(new CoreEffect.DefinitionsChanged(d)));
+    view.configuration().ifPresent(d -> step.add(new CoreEffect.DefinitionsChanged(d)));
   }
 
   private void received(NodeName from, ControllerMessage message, Step step) {
     if (message.term().newerThan(term)) {
-      early.keep(from, message);
+      earlyMessages.keep(from, message);
       return;
     }
     if (!message.term().equals(term) || leader.isEmpty()) {

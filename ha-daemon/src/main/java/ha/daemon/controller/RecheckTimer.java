@@ -26,7 +26,7 @@ final class RecheckTimer {
   private Optional<Position> seen = Optional.empty();
 
   /** Call this when the active configuration changes. */
-  void defined(Optional<Definitions> definitions) {
+  void configure(Optional<Definitions> definitions) {
     rules = definitions.map(TimedRules::of);
     seen = Optional.empty();
   }

@@ -34,10 +34,10 @@ record CallRouter(
     Optional<NodeName> asked = Routes.answeringNode(call);
     if (asked.equals(Optional.of(self))) {
       long number = calls.register(origin);
-      ApiHandler.refusal(call, situation)
+      ApiHandler.maintenanceRefusal(call, situation)
           .ifPresentOrElse(
               reply -> calls.answer(number, reply, out),
-              () -> out.add(new CoreEffect.GatherFacts(number, call)));
+              () -> out.add(new CoreEffect.AnswerLocally(number, call)));
       return true;
     }
     boolean known =

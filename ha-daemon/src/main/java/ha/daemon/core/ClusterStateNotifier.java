@@ -61,7 +61,7 @@ final class ClusterStateNotifier {
         });
     if (!nodes.equals(watched)) {
       watched = nodes;
-      out.add(new CoreEffect.WatchdogsKnown(nodes));
+      out.add(new CoreEffect.WatchdogsChanged(nodes));
     }
   }
 

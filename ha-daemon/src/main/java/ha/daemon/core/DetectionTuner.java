@@ -36,12 +36,12 @@ final class DetectionTuner {
   /** The observation time by the local clock. Time spent offline or alone is no evidence. */
   private Duration watched = Duration.ZERO;
 
-  void redefined() {
+  void configurationChanged() {
     redefined = true;
   }
 
   /** New timeouts for the agreement, if the cluster state has changed them. */
-  Optional<AgreementEvent> retimed(Controller controller) {
+  Optional<AgreementEvent> changedTimeouts(Controller controller) {
     Optional<Experience> experience = controller.record().experience();
     if (!redefined && experience.equals(followed)) {
       return Optional.empty();
@@ -56,7 +56,7 @@ final class DetectionTuner {
         .map(d -> new AgreementEvent.SettingsChanged(ActiveTimeouts.of(d, experience)));
   }
 
-  void ended(List<Silence> silences) {
+  void recordGaps(List<Silence> silences) {
     silences.stream().filter(silence -> !news.contains(silence)).forEach(news::add);
   }
 

@@ -43,7 +43,7 @@ final class FenceHandover {
    * @param failed a whole attempt has just failed, so even a member that has no check result is a
    *     better choice
    */
-  Optional<AgreementEvent> consider(
+  Optional<AgreementEvent> handOverIfNeeded(
       Set<NodeName> targets, boolean failed, Controller controller, MonoTime now) {
     boolean paused = last.filter(at -> now.since(at).compareTo(PAUSE) < 0).isPresent();
     if (targets.isEmpty() || paused || !controller.isLeading()) {

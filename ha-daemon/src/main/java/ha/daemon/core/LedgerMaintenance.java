@@ -51,7 +51,7 @@ final class LedgerMaintenance {
         Lane.SHORT,
         () ->
             new CoreEvent.ForAgreement(
-                new AgreementEvent.RecordWritten(at.index(), at.term(), Json.text(record))));
+                new AgreementEvent.SnapshotSerialized(at.index(), at.term(), Json.text(record))));
   }
 
   private static long revision(ClusterRecord record) {

@@ -23,7 +23,7 @@ record LedgerOnDisk(ClusterRecord record, Definitions definitions) {
   }
 
   /** The cluster state after applying all entries that follow {@code snapshot}. */
-  static ClusterRecord all(ClusterRecord snapshot, PersistentState stored) {
+  static ClusterRecord replay(ClusterRecord snapshot, PersistentState stored) {
     ClusterRecord record = snapshot;
     for (LogEntry entry : stored.entries()) {
       record = record.apply(entry.position(), entry.entry());
@@ -32,7 +32,7 @@ record LedgerOnDisk(ClusterRecord record, Definitions definitions) {
   }
 
   /** Empty unless the first configuration is in the entries after {@code snapshot}. */
-  static Optional<LedgerOnDisk> beyond(
+  static Optional<LedgerOnDisk> ifNewer(
       ClusterRecord snapshot, ClusterRecord all, Function<String, Optional<Definitions>> reader) {
     if (snapshot.revision().isPresent()) {
       return Optional.empty();

@@ -67,12 +67,12 @@ final class MetricCounters {
   }
 
   /** Records that a plan was requested. */
-  void asked(long number, MonoTime now) {
+  void planRequested(long number, MonoTime now) {
     asked.put(number, now);
   }
 
   /** Records a finished plan. Earlier requests will no longer be answered. */
-  void decided(long number, MonoTime now) {
+  void planComputed(long number, MonoTime now) {
     MonoTime since = asked.get(number);
     if (since != null) {
       decisions++;

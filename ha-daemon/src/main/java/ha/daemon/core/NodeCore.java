@@ -65,18 +65,18 @@ public final class NodeCore {
   private final CompletedFences completed = new CompletedFences();
   private final FenceReplies fenceReplies = new FenceReplies();
   private final FenceHandover handover;
-  private final LedgerMaintenance ledgerUpkeep;
-  private final DetectionTuner detectionReview = new DetectionTuner();
+  private final LedgerMaintenance ledgerMaintenance;
+  private final DetectionTuner detectionTuner = new DetectionTuner();
   private final ClusterStateNotifier notifier;
   private final LinkOutageRecorder linkOutages;
   private final NodeLossTracker losses = new NodeLossTracker();
   private final MetricCounters counters;
-  private final MonoTime began;
+  private final MonoTime startedAt;
   private final Optional<LedgerOnDisk> onDisk;
-  private final Deque<AgreementEvent> forAgreement = new ArrayDeque<>();
+  private final Deque<AgreementEvent> agreementQueue = new ArrayDeque<>();
   private final List<CoreEffect> out = new ArrayList<>();
   private SortedMap<NodeName, List<LinkStatus>> links = new TreeMap<>();
-  private boolean carryingOut;
+  private boolean draining;
   private boolean mayLeave;
   private Instant suspendedSince;
   private MonoTime now;
@@ -114,21 +114,21 @@ public final class NodeCore {
     this.wall = wall;
     this.suspendedSince = wall;
     this.counters = new MetricCounters(wall);
-    this.began = now;
+    this.startedAt = now;
     ClusterRecord snapshot = LedgerOnDisk.snapshot(stored);
-    ClusterRecord all = LedgerOnDisk.all(snapshot, stored);
-    this.onDisk = LedgerOnDisk.beyond(snapshot, all, reader);
+    ClusterRecord all = LedgerOnDisk.replay(snapshot, stored);
+    this.onDisk = LedgerOnDisk.ifNewer(snapshot, all, reader);
     this.controller =
         new Controller(self, incarnation, snapshot, reader, new Now(now, wall, false, false));
-    controller.startsWith(all);
+    controller.setStateOnDisk(all);
     this.agreement =
         new Agreement(config, incarnation, stored, () -> JsonText.of(controller.report()), now);
     this.fences = new OpenFences(agreement::allowsSelfFencing);
-    agreement.annotateWith(losses::annotate);
-    agreement.takeoverFrom(new TakeoverVolumes(self, controller, reader));
-    agreement.awaitRestarts(new VmRestartPolicy(controller));
-    handler.feed().busyFrom(controller::busy);
-    this.ledgerUpkeep = new LedgerMaintenance(seed, controller.record());
+    agreement.setLossAnnotator(losses::annotate);
+    agreement.setTakeoverVolumes(new TakeoverVolumes(self, controller, reader));
+    agreement.setRestartPolicy(new VmRestartPolicy(controller));
+    handler.feed().setBusySource(controller::busyResources);
+    this.ledgerMaintenance = new LedgerMaintenance(seed, controller.record());
   }
 
   /** Whether this node may act at {@code at}. Executors check this immediately before acting. */
@@ -186,16 +186,16 @@ public final class NodeCore {
     wall = wallClock;
     out.clear();
     WitnessFilter.admitted(event, agreement).ifPresent(this::handle);
-    handover.consider(fences.targetsOfLeader(), false, controller, now).ifPresent(this::agreement);
-    confirmations.record(controller).ifPresent(this::agreement);
+    handover.handOverIfNeeded(fences.targetsOfLeader(), false, controller, now).ifPresent(this::toAgreement);
+    confirmations.record(controller).ifPresent(this::toAgreement);
     fences.keepOff(controller.record(), confirmations, out);
-    fences.changed().ifPresent(this::agreement);
-    tieBreaker.update(controller, agreement, wall).ifPresent(this::agreement);
+    fences.changed().ifPresent(this::toAgreement);
+    tieBreaker.update(controller, agreement, wall).ifPresent(this::toAgreement);
     maintainLedger();
     notifier.update(controller.record(), incarnation, out);
     handler.feed().settled(controller.isSettled());
-    if (handler.isAwaited()) {
-      handler(handler.afterStep(now));
+    if (handler.hasProgressPolls()) {
+      executeAll(handler.afterStep(now));
     }
     return List.copyOf(out);
   }
@@ -203,40 +203,40 @@ public final class NodeCore {
   private void handle(CoreEvent event) {
     switch (event) {
       case CoreEvent.Tick e -> {
-        agreement(new AgreementEvent.Tick());
-        controller(e);
+        toAgreement(new AgreementEvent.Tick());
+        toController(e);
         calls.tick(now, out);
-        handler(handler.tick(this::situation, now));
-        linkOutages.tick(controller.isLeading(), wall).ifPresent(this::agreement);
-        detectionReview.tick(controller, agreement.format(), now, wall).ifPresent(this::agreement);
+        executeAll(handler.tick(this::apiView, now));
+        linkOutages.tick(controller.isLeading(), wall).ifPresent(this::toAgreement);
+        detectionTuner.tick(controller, agreement.format(), now, wall).ifPresent(this::toAgreement);
       }
       case CoreEvent.ForAgreement(AgreementEvent.PeerPowerChecked e) -> {
-        agreement(e);
-        handler(handler.powerChecked(e.node(), e.isOn(), this::situation, now));
+        toAgreement(e);
+        executeAll(handler.powerChecked(e.node(), e.isOn(), this::apiView, now));
       }
-      case CoreEvent.ForAgreement e -> agreement(e.event());
+      case CoreEvent.ForAgreement e -> toAgreement(e.event());
       case CoreEvent.FenceProgressed e -> fenceProgressed(e);
       case CoreEvent.Decided e -> {
-        counters.decided(e.number(), now);
-        controller(e);
+        counters.planComputed(e.number(), now);
+        toController(e);
       }
       // Clamped here too: a node repeats an attribute until the log has exactly its value.
       case CoreEvent.AttributeSet e -> {
-        controller(EntryLimits.FIELDS.clamp(e));
+        toController(EntryLimits.FIELDS.clamp(e));
         losses.attributeSet(self, e, wall);
       }
-      case CoreEvent.AttributeOrdered e -> controller(EntryLimits.FIELDS.clamp(e));
-      case CoreEvent.ForController e -> controller(e);
-      case CoreEvent.Called e -> called(OpenCalls.Origin.here(e.number()), e.call());
-      case CoreEvent.CallConsidered e -> {
+      case CoreEvent.AttributeOrdered e -> toController(EntryLimits.FIELDS.clamp(e));
+      case CoreEvent.ForController e -> toController(e);
+      case CoreEvent.Called e -> onCall(OpenCalls.Origin.here(e.number()), e.call());
+      case CoreEvent.CallEvaluated e -> {
         Precondition ground =
             new Precondition(controller.term(), controller.leader(), controller.record());
-        handler(handler.evaluated(e.number(), e.what(), ground, this::situation, now));
+        executeAll(handler.evaluated(e.number(), e.what(), ground, this::apiView, now));
       }
-      case CoreEvent.FactsGathered e -> calls.answer(e.number(), e.reply(), out);
-      case CoreEvent.CallForwarded e -> called(OpenCalls.Origin.of(e.from(), e.number()), e.call());
+      case CoreEvent.LocalCallAnswered e -> calls.answer(e.number(), e.reply(), out);
+      case CoreEvent.CallForwarded e -> onCall(OpenCalls.Origin.of(e.from(), e.number()), e.call());
       case CoreEvent.CallAnswered e -> calls.answered(e, out);
-      case CoreEvent.LinksSeen e -> {
+      case CoreEvent.LinkStatesChanged e -> {
         links = e.links();
         linkOutages.seen(links, wall);
       }
@@ -246,19 +246,19 @@ public final class NodeCore {
   // ---- agreement -----------------------------------------------------------------------------
 
   /** Queues the event, so that one step's effects are executed before the next step starts. */
-  private void agreement(AgreementEvent event) {
-    forAgreement.add(
+  private void toAgreement(AgreementEvent event) {
+    agreementQueue.add(
         event instanceof AgreementEvent.Append(long token, List<LedgerEntry> entries)
             ? new AgreementEvent.Append(token, EntryLimits.FIELDS.clamp(entries))
             : event);
-    if (carryingOut) {
+    if (draining) {
       return;
     }
-    carryingOut = true;
-    while (!forAgreement.isEmpty()) {
-      agreement.step(forAgreement.remove(), now, wall).forEach(this::execute);
+    draining = true;
+    while (!agreementQueue.isEmpty()) {
+      agreement.step(agreementQueue.remove(), now, wall).forEach(this::execute);
     }
-    carryingOut = false;
+    draining = false;
   }
 
   private void execute(AgreementEffect effect) {
@@ -267,20 +267,20 @@ public final class NodeCore {
       case AgreementEffect.FencePeer e ->
           fences
               .begin(e, peerFencing(), out)
-              .ifPresentOrElse(this::agreement, () -> losses.fenceBegan(e.node(), wall));
+              .ifPresentOrElse(this::toAgreement, () -> losses.fenceBegan(e.node(), wall));
       case AgreementEffect.RestorePeer e ->
-          fences.restore(e, peerFencing(), out).ifPresent(this::agreement);
+          fences.restore(e, peerFencing(), out).ifPresent(this::toAgreement);
       case AgreementEffect.CancelFence e -> fences.cancel(e, controller.record(), out);
       case AgreementEffect.AbortFence e -> fences.abort(e, out);
       case AgreementEffect.Notification e -> {
-        agreed(e);
-        controller(new ControllerEvent.Agreed(e));
-        detectionReview.retimed(controller).ifPresent(this::agreement);
-        calls.leaderIs(controller.leader(), out);
+        onAgreement(e);
+        toController(new ControllerEvent.Agreed(e));
+        detectionTuner.changedTimeouts(controller).ifPresent(this::toAgreement);
+        calls.leaderChanged(controller.leader(), out);
       }
       case AgreementEffect.AppendDone e -> appended(e.token(), true, "");
       case AgreementEffect.AppendFailed e -> appended(e.token(), false, e.why());
-      case AgreementEffect.GapsMeasured e -> detectionReview.ended(e.silences());
+      case AgreementEffect.GapsMeasured e -> detectionTuner.recordGaps(e.silences());
       case AgreementEffect.PeerLost e -> {
         log(e.node() + " is lost: " + e.how());
         losses.lost(agreement.loss(e.node(), e.incarnation()));
@@ -289,10 +289,10 @@ public final class NodeCore {
     }
   }
 
-  private void agreed(AgreementEffect.Notification news) {
+  private void onAgreement(AgreementEffect.Notification news) {
     switch (news) {
-      case AgreementEffect.Leading e -> leading(e);
-      case AgreementEffect.Following e -> following(e);
+      case AgreementEffect.Leading e -> becomeLeader(e);
+      case AgreementEffect.Following e -> becomeFollower(e);
       case AgreementEffect.Suspended e -> suspended(e);
       case AgreementEffect.NewIncarnation e -> {
         log(
@@ -309,7 +309,7 @@ public final class NodeCore {
     }
   }
 
-  private void noted(Note.Kind kind, String text) {
+  private void noteInBlackBox(Note.Kind kind, String text) {
     out.add(new CoreEffect.BlackBoxNote(kind, text));
   }
 
@@ -317,29 +317,29 @@ public final class NodeCore {
     out.add(new CoreEffect.Log(sentence));
   }
 
-  private void leading(AgreementEffect.Leading e) {
+  private void becomeLeader(AgreementEffect.Leading e) {
     fences.cancelLeaderFences(out);
     fences.termBegan(now);
     losses.clear();
     handler.feed().termBegan(e.term());
     out.add(new CoreEffect.TermBegan(e.term(), true));
-    noted(Note.Kind.MEMBER, "leads term " + e.term() + " of " + e.members().keySet());
+    noteInBlackBox(Note.Kind.MEMBER, "leads term " + e.term() + " of " + e.members().keySet());
   }
 
-  private void following(AgreementEffect.Following e) {
+  private void becomeFollower(AgreementEffect.Following e) {
     endLeadership();
     fences.termBegan(now);
     losses
         .handOver(agreement.format())
-        .forEach(n -> controller(new CoreEvent.OperationRemarked(n)));
+        .forEach(n -> toController(new CoreEvent.OperationRemarked(n)));
     out.add(new CoreEffect.TermBegan(e.term(), false));
-    noted(Note.Kind.MEMBER, "in term " + e.term() + ", led by " + e.leader());
+    noteInBlackBox(Note.Kind.MEMBER, "in term " + e.term() + ", led by " + e.leader());
   }
 
   private void suspended(AgreementEffect.Suspended e) {
     if (controller.leader().isPresent()) {
       suspendedSince = wall;
-      noted(Note.Kind.ALONE, e.reason());
+      noteInBlackBox(Note.Kind.ALONE, e.reason());
     }
     endLeadership();
   }
@@ -347,43 +347,43 @@ public final class NodeCore {
   private void endLeadership() {
     if (controller.isLeading()) {
       fences.cancelLeaderFences(out);
-      handler(handler.leadershipEnded());
+      executeAll(handler.leadershipEnded());
     }
   }
 
   private void appended(long token, boolean done, String why) {
-    if (ledgerUpkeep.ended(token, done) || detectionReview.appended(token)) {
+    if (ledgerMaintenance.ended(token, done) || detectionTuner.appended(token)) {
       return;
     }
     if (token < 0) {
-      handler(handler.recorded(token, done, why, controller.record()));
+      executeAll(handler.recorded(token, done, why, controller.record()));
     }
-    controller(new ControllerEvent.AppendEnded(token));
+    toController(new ControllerEvent.AppendEnded(token));
   }
 
   private void maintainLedger() {
     ClusterRecord record = controller.record();
-    ledgerUpkeep.seed(controller.isLeading(), record, wall).ifPresent(this::agreement);
-    if (ledgerUpkeep.isDue(record, () -> agreement.view().entriesSinceSnapshot())) {
+    ledgerMaintenance.seed(controller.isLeading(), record, wall).ifPresent(this::toAgreement);
+    if (ledgerMaintenance.isDue(record, () -> agreement.view().entriesSinceSnapshot())) {
       out.add(LedgerMaintenance.snapshot(record));
     }
   }
 
   private void fenceProgressed(CoreEvent.FenceProgressed e) {
-    fences.powerEnded(e).ifPresent(this::controller);
+    fences.powerEnded(e).ifPresent(this::toController);
     var target = fences.target(e.request());
     target.ifPresent(fenced -> losses.fenceProgressed(fenced.node(), e.progress(), wall));
-    target.flatMap(fenced -> completed.note(fenced, e)).ifPresent(this::controller);
+    target.flatMap(fenced -> completed.note(fenced, e)).ifPresent(this::toController);
     Set<NodeName> targets = fences.targetsOfLeader();
     Optional<AgreementEvent> news = fences.progressed(e, out);
     if (OpenFences.isOfLeader(e.request())) {
-      controller(e);
+      toController(e);
     }
-    news.ifPresent(this::agreement);
-    handler(fenceReplies.progressed(e, handler.feed().cursor()));
+    news.ifPresent(this::toAgreement);
+    executeAll(fenceReplies.progressed(e, handler.feed().cursor()));
     if (e.progress() instanceof FenceProgress.Failed) {
       targets.removeAll(fences.targetsOfLeader());
-      handover.consider(targets, true, controller, now).ifPresent(this::agreement);
+      handover.handOverIfNeeded(targets, true, controller, now).ifPresent(this::toAgreement);
     }
     leaveIfDone();
   }
@@ -392,11 +392,11 @@ public final class NodeCore {
   private void leaveIfDone() {
     if (mayLeave && !fences.hasPendingPowerOn()) {
       mayLeave = false;
-      agreement(new AgreementEvent.LeaveRequested());
+      toAgreement(new AgreementEvent.LeaveRequested());
     }
   }
 
-  private Now moment() {
+  private Now currentTime() {
     return new Now(
         now,
         wall,
@@ -407,8 +407,8 @@ public final class NodeCore {
         agreement.ownVolumes());
   }
 
-  private void controller(ControllerEvent event) {
-    List<ControllerEffect> effects = controller.step(event, moment());
+  private void toController(ControllerEvent event) {
+    List<ControllerEffect> effects = controller.step(event, currentTime());
     effects.forEach(this::execute);
   }
 
@@ -417,14 +417,14 @@ public final class NodeCore {
       case CoreEffect.Fence e -> fence(e);
       case CoreEffect.AbortFence e -> fences.abort(e, out);
       case CoreEffect.DefinitionsChanged e -> {
-        detectionReview.redefined();
+        detectionTuner.configurationChanged();
         out.add(e);
       }
       case CoreEffect.ShuttingDown e -> fences.shuttingDown(e, out);
       case CoreEffect.OfController e -> out.add(e);
-      case ControllerEffect.ForAgreement e -> agreement(e.event());
+      case ControllerEffect.ForAgreement e -> toAgreement(e.event());
       case ControllerEffect.Decide e -> {
-        counters.asked(e.number(), now);
+        counters.planRequested(e.number(), now);
         out.add(
             new CoreEffect.RunOnWorker(
                 Lane.PLAN, () -> new CoreEvent.Decided(e.number(), e.answer(decider))));
@@ -447,7 +447,7 @@ public final class NodeCore {
         needless.isPresent()
             ? List.of(new FenceProgress.Withdrawn(needless.get()))
             : completed.repeat(e);
-    known.forEach(progress -> controller(new CoreEvent.FenceProgressed(e.request(), progress)));
+    known.forEach(progress -> toController(new CoreEvent.FenceProgressed(e.request(), progress)));
     if (known.isEmpty()) {
       fences.begin(e, peerFencing(), now, out);
     }
@@ -459,51 +459,51 @@ public final class NodeCore {
 
   // ---- the API -------------------------------------------------------------------------------
 
-  private void called(OpenCalls.Origin origin, ApiCall call) {
-    CallRouter router = new CallRouter(self, agreement, controller, calls, this::situation);
+  private void onCall(OpenCalls.Origin origin, ApiCall call) {
+    CallRouter router = new CallRouter(self, agreement, controller, calls, this::apiView);
     if (!router.divert(origin, call, now, out)) {
-      handler(handler.call(calls.register(origin), call, this::situation, now));
+      executeAll(handler.call(calls.register(origin), call, this::apiView, now));
     }
   }
 
-  private void handler(List<ApiEffect> effects) {
+  private void executeAll(List<ApiEffect> effects) {
     for (ApiEffect effect : effects) {
       switch (effect) {
         case ApiEffect.Answer e -> calls.answer(e.number(), e.reply(), out);
         case ApiEffect.Evaluate e ->
             out.add(
                 new CoreEffect.RunOnWorker(
-                    e.lane(), () -> new CoreEvent.CallConsidered(e.number(), e.work().get())));
+                    e.lane(), () -> new CoreEvent.CallEvaluated(e.number(), e.work().get())));
         case ApiEffect.AskNodes e -> out.add(new CoreEffect.AskNodes(e.number(), e.what()));
         case ApiEffect.Commit e -> {
           if (PromisedMigrations.movesResources(e.entries())) {
-            controller(new ControllerEvent.MoveAppended(e.token()));
+            toController(new ControllerEvent.MoveAppended(e.token()));
           }
-          agreement(new AgreementEvent.Append(e.token(), e.entries()));
+          toAgreement(new AgreementEvent.Append(e.token(), e.entries()));
         }
         case ApiEffect.Bug e -> log(e.text());
         case ApiEffect.ConfirmNodeOff e ->
-            agreement(confirmations.add(e, agreement.view(), controller.record(), wall));
+            toAgreement(confirmations.add(e, agreement.view(), controller.record(), wall));
         case ApiEffect.CheckPower e -> execute(new AgreementEffect.CheckPeerPower(e.node()));
         case ApiEffect.FenceWithoutLeader e -> {
           fenceReplies.await(fences.begin(e.what(), agreement.view(), peerFencing(), out), e);
           if (e.what().mode() == FenceMode.OFF) {
-            agreement(new AgreementEvent.PowerOffRequested(e.what().node()));
+            toAgreement(new AgreementEvent.PowerOffRequested(e.what().node()));
           }
         }
-        case ApiEffect.ShutDownAlone e -> controller(new CoreEvent.ShutdownRequested(e.request()));
+        case ApiEffect.ShutDownAlone e -> toController(new CoreEvent.ShutdownRequested(e.request()));
         case ApiEffect.ForceQuorum e ->
-            agreement(new AgreementEvent.LeadAloneOrdered(e.author(), e.reason()));
+            toAgreement(new AgreementEvent.QuorumForced(e.author(), e.reason()));
       }
     }
   }
 
   /** A snapshot of the state for API responses. */
-  public ApiView situation() {
+  public ApiView apiView() {
     Optional<LedgerOnDisk> held =
         onDisk.filter(_ -> !controller.isLeading() && controller.record().revision().isEmpty());
     var quorum =
-        QuorumText.of(agreement.view(), suspendedSince, now.since(began), new LinkDiagnosis(links));
+        QuorumText.of(agreement.view(), suspendedSince, now.since(startedAt), new LinkDiagnosis(links));
     return new ApiView(
         wall,
         self,
@@ -511,7 +511,7 @@ public final class NodeCore {
         held.map(LedgerOnDisk::definitions).or(controller::definitions),
         controller.term(),
         controller.leader(),
-        controller.leaderView(moment()),
+        controller.leaderView(currentTime()),
         controller.report(),
         new TakeoverText(self, controller, wall).addTo(quorum, agreement.takeover()),
         links,

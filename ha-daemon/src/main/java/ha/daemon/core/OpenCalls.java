@@ -116,7 +116,7 @@ final class OpenCalls {
   }
 
   /** Stops waiting for a node that no longer leads. */
-  void leaderIs(Optional<NodeName> leader, List<CoreEffect> out) {
+  void leaderChanged(Optional<NodeName> leader, List<CoreEffect> out) {
     forwarded.replaceAll((_, call) ->
         call.asLeader() && !call.leaderLost() && !leader.equals(Optional.of(call.on()))
             ? new Forwarded(call.on(), true, call.changes(), true, lastTick.plus(LATE_ANSWER_GRACE))

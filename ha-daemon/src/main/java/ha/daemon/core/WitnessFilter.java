@@ -38,15 +38,15 @@ final class WitnessFilter {
 
   /** The permitted part of an event. Empty if it is dropped. */
   static Optional<CoreEvent> admitted(CoreEvent event, Agreement agreement) {
-    if (event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid said)
+    if (event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerMessageReceived said)
         && agreement.isWitness(said.from())) {
       return admitted(said.message(), agreement.hasPromised())
           .map(message ->
               new CoreEvent.ForAgreement(
-                  new AgreementEvent.PeerSaid(said.from(), said.incarnation(), message)));
+                  new AgreementEvent.PeerMessageReceived(said.from(), said.incarnation(), message)));
     }
-    if (event instanceof CoreEvent.ControllerSaid said && agreement.isWitness(said.from())) {
-      return admitted(said.message()).map(m -> new CoreEvent.ControllerSaid(said.from(), m));
+    if (event instanceof CoreEvent.MessageReceived said && agreement.isWitness(said.from())) {
+      return admitted(said.message()).map(m -> new CoreEvent.MessageReceived(said.from(), m));
     }
     return Optional.of(event);
   }

@@ -59,16 +59,16 @@ public final class Listeners implements LocalHandlers.ConsoleCalls, AutoCloseabl
             threads ->
                 new ApiHttpHandler(
                     backend::ask, backend::role, ApiHttpHandler.Timeouts.SOCKET, threads));
-    admit();
+    updateSocketPermissions();
   }
 
   /** Sets the active configuration. Does not block. */
-  public void know(Definitions next) {
+  public void update(Definitions next) {
     definitions = next;
   }
 
   /** Sets the tokens, and opens or closes the console if necessary. Does not block. */
-  public void know(ConsoleAccess next) {
+  public void update(ConsoleAccess next) {
     if (access.isEmpty() || !access.get().equals(next)) {
       access = Optional.of(next);
       Thread.ofPlatform().daemon().name("console-start").start(this::adaptConsole);
@@ -94,7 +94,7 @@ public final class Listeners implements LocalHandlers.ConsoleCalls, AutoCloseabl
   }
 
   /** Opens the socket to non-root users if any roles are configured. */
-  public void admit() throws IOException {
+  public void updateSocketPermissions() throws IOException {
     socket.admit(!definitions.access().isEmpty());
   }
 

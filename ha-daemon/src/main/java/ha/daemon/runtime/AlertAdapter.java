@@ -65,13 +65,13 @@ final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
   }
 
   /** Called by the loop's thread. */
-  void use(Definitions next) {
+  void configure(Definitions next) {
     definitions = next;
     news.release();
   }
 
   /** Called by the loop's thread. */
-  void tell(CoreEffect.AlertInput told) {
+  void enqueue(CoreEffect.AlertInput told) {
     if (happened.offer(told)) {
       news.release();
     } else {
@@ -80,7 +80,7 @@ final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
   }
 
   /** Called by the loop's thread on each tick. */
-  void loopIsAlive(NodeCore core) {
+  void onTick(NodeCore core) {
     if (thread.isEmpty() && !definitions.alerts().isEmpty()) {
       thread = Optional.of(Thread.ofPlatform().daemon().name("alerts").start(this::run));
     } else if (thread.isEmpty()) {
@@ -88,7 +88,7 @@ final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
     } else if (wantsView) {
       wantsView = false;
       views.clear();
-      views.add(core.situation());
+      views.add(core.apiView());
     }
   }
 
@@ -147,13 +147,13 @@ final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
             wantsView
                 ? Optional.ofNullable(views.poll(BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS))
                 : Optional.empty();
-        look(here, view);
+        process(here, view);
         Thread.sleep(MIN_CHECK_INTERVAL);
         var _ =
             news.tryAcquire(
                 BETWEEN_LOOKS.minus(MIN_CHECK_INTERVAL).toMillis(), TimeUnit.MILLISECONDS);
       }
-      look(here, Optional.empty());
+      process(here, Optional.empty());
       for (long end = System.nanoTime() + LAST_WORDS.toNanos();
           !here.flush() && System.nanoTime() - end < 0; ) {
         Thread.sleep(MIN_CHECK_INTERVAL);
@@ -164,7 +164,7 @@ final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
     }
   }
 
-  private void look(Alerting here, Optional<ApiView> view) {
+  private void process(Alerting here, Optional<ApiView> view) {
     try {
       here.use(definitions);
       for (CoreEffect.AlertInput told = happened.poll(); told != null; told = happened.poll()) {

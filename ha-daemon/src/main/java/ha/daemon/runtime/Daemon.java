@@ -90,17 +90,17 @@ public final class Daemon implements AutoCloseable {
   private final DaemonTasks tasks;
   private final AgentAdapter agents;
   private final FenceAdapter fences;
-  private final NodeFactsAdapter facts;
+  private final LocalCallAdapter localCalls;
   private final AlertAdapter alerts;
   private final JobAdapter jobs;
   private final HardwareAdapter hardware;
   private final FailoverWatch failover;
   private final DiskAdapter disk;
   private final HostMonitor host;
-  private final WorkerThreads lanes;
+  private final WorkerThreads workers;
   private final KeysAdapter nodeKeys;
   private final MessageAdapter messages;
-  private final Listeners doors;
+  private final Listeners listeners;
   private final Optional<MetricServer> metrics;
   private final WallClockAlarm timedRules;
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -133,23 +133,23 @@ public final class Daemon implements AutoCloseable {
     addresses = ActiveLinkAddresses.at(definitions, config.node(), overrides);
     blackBox = BlackBox.open(config.stateDirectory(), store.incarnation(), InstantSource.system());
     selfFence = new SelfFenceAdapter(config, store.incarnation(), blackBox);
-    relyOn(definitions);
+    configureWatchdogs(definitions);
     loop =
         new Loop(
             definitions.cluster().heartbeat().dividedBy(2),
             System::nanoTime,
             InstantSource.system(),
-            this::loopIsAlive,
-            this::carryOut);
-    tasks = new DaemonTasks(TaskScheduler.shared(), MonoClock.SYSTEM, loop::permits);
+            this::onTick,
+            this::execute);
+    tasks = new DaemonTasks(TaskScheduler.shared(), MonoClock.SYSTEM, loop::hasLease);
     timedRules = new WallClockAlarm(tasks, InstantSource.system());
     failover = new FailoverWatch(Scheduler::decide, tasks, loop);
     host = new HostMonitor(new StateDiskCheck(config.stateDirectory()), loop::post);
-    disk = new DiskAdapter(store, bootMarkers(), host, loop::post, this::failed);
+    disk = new DiskAdapter(store, bootMarkers(), host, loop::post, this::exitAfterBug);
     new LinkCorrection(config, overrides, loop::call).schedule(tasks);
-    lanes = new WorkerThreads(loop::post, this::failed);
-    agents = new AgentAdapter(config, loop, this::failed);
-    agents.use(definitions);
+    workers = new WorkerThreads(loop::post, this::exitAfterBug);
+    agents = new AgentAdapter(config, loop, this::exitAfterBug);
+    agents.configure(definitions);
     fences = new FenceAdapter(config.directory(), config.node(), store.incarnation(), loop::post);
     LocalClusterKeys keys = LocalClusterKeys.read(config, this::rekey);
     nodeKeys = new KeysAdapter(config.node(), config.stateDirectory());
@@ -159,17 +159,17 @@ public final class Daemon implements AutoCloseable {
     alerts = new AlertAdapter(config, definitions, failover, loop);
     jobs = new JobAdapter(config, tasks, agents.hostView(), loop::call);
     hardware = new HardwareAdapter(config.node(), fences, loop, tasks);
-    doors = new Listeners(config, definitions, loop::call);
-    List<Object> handlers = new ArrayList<>(List.of(secrets, nodeKeys.keys(), alerts, doors));
+    listeners = new Listeners(config, definitions, loop::call);
+    List<Object> handlers = new ArrayList<>(List.of(secrets, nodeKeys.keys(), alerts, listeners));
     handlers.addAll(jobs.routeHandlers());
-    facts = new NodeFactsAdapter(config, blackBox, agents::lacks, handlers, loop);
+    localCalls = new LocalCallAdapter(config, blackBox, agents::missingPrerequisites, handlers, loop);
     fences.persistIn(config.stateDirectory(), blackBox);
-    fences.use(definitions);
+    fences.configure(definitions);
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
     WarmUp.beforeLinksOpen(selfFence.hasWatchdog());
     // Open the links last, because the other nodes rely on this one as soon as it is reachable.
-    messages = new MessageAdapter(links, nodeKeys, loop::post, this::duplicate, this::failed);
-    fences.hearBy(messages.links()::awaitPacket);
+    messages = new MessageAdapter(links, nodeKeys, loop::post, this::onNameConflict, this::exitAfterBug);
+    fences.setPeerProbe(messages.links()::awaitPacket);
   }
 
   /** Reports which stored records are from this boot, and returns the receiver of their changes. */
@@ -193,13 +193,13 @@ public final class Daemon implements AutoCloseable {
   }
 
   /** Adapts the watchdogs, systemd's and the node's own, to the configuration. */
-  private void relyOn(Definitions definitions) {
-    systemd.tolerate(definitions.cluster());
-    selfFence.use(definitions);
+  private void configureWatchdogs(Definitions definitions) {
+    systemd.adjustWatchdog(definitions.cluster());
+    selfFence.configure(definitions);
   }
 
   /** Shares the black box's summary with the other nodes, which know whether it was fenced. */
-  private void tellFormerEnd(FormerEnd end) {
+  private void publishLastExit(FormerEnd end) {
     if (!end.sameBoot()) {
       LOG.info(
           "this server has rebooted since {}; for the cause, run: hactl why-rebooted",
@@ -208,29 +208,29 @@ public final class Daemon implements AutoCloseable {
     loop.post(new CoreEvent.AttributeSet(FormerEnd.ATTRIBUTE, Optional.of(end.write())));
   }
 
-  private void loopIsAlive(NodeCore core, MonoTime now) {
-    systemd.loopIsAlive(now);
-    blackBox.beat(core.incarnation());
+  private void onTick(NodeCore core, MonoTime now) {
+    systemd.pingWatchdog(now);
+    blackBox.recordAlive(core.incarnation());
     host.tick(core.agreement().format(), now);
-    doors.know(core.consoleAccess());
-    alerts.loopIsAlive(core);
+    listeners.update(core.consoleAccess());
+    alerts.onTick(core);
     tasks.publish(CoreSnapshots.of(core, config.node(), fences.isFencing(), now));
-    fences.loopIsAlive(core, now);
+    fences.onTick(core, now);
     if (core.mayAct(now)) {
       fences.joined(core.incarnation());
     }
     if (!loop.term().equals(Term.NONE)) {
       core.controller().definitions().ifPresent(d -> messages.defendAddresses(d.cluster()));
     }
-    selfFence.loopIsAlive(core, now, loop);
+    selfFence.onTick(core, now, loop);
   }
 
-  private NodeCore core() {
+  private NodeCore createCore() {
     ApplyHandler apply =
         new ApplyHandler(
             (label, yaml) -> ConfigLoader.read(label, yaml, agents.catalog()),
             ConfigLoader::prepare);
-    ApiHandler api = new ApiHandler(agents.lookAhead(), apply, failover::of);
+    ApiHandler api = new ApiHandler(agents.previewDecider(), apply, failover::of);
     return bootstrap.core(
         config.node(), store, api, new MonoTime(System.nanoTime()), Instant.now());
   }
@@ -271,11 +271,11 @@ public final class Daemon implements AutoCloseable {
     DaemonJars.open();
     scheduleChecks();
     hostShutdown.interrupted().map(CoreEvent.ShutdownRequested::new).ifPresent(loop::post);
-    blackBox.formerEnd().ifPresent(this::tellFormerEnd);
+    blackBox.lastExit().ifPresent(this::publishLastExit);
     FenceAdapter.warmUp();
     // Ready means that the API accepts requests. Quorum may still need an offline peer.
     systemd.ready("waiting for the cluster");
-    Thread stop = Thread.ofPlatform().unstarted(this::asked);
+    Thread stop = Thread.ofPlatform().unstarted(this::onSigterm);
     Runtime.getRuntime().addShutdownHook(stop);
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, e) -> LOG.error("Bug: {} failed with an exception", thread, e));
@@ -283,11 +283,11 @@ public final class Daemon implements AutoCloseable {
     try {
       RealTimePriority.lockMemory().ifPresent(LOG::info);
       RealTimePriority.comeFirst().ifPresent(LOG::warn);
-      NodeCore core = core();
+      NodeCore core = createCore();
       loop.run(core);
       active = core.controller().activeResources();
     } catch (RuntimeException | Error e) {
-      failed(e);
+      exitAfterBug(e);
     } finally {
       close();
       hostShutdown.complete(active);
@@ -303,7 +303,7 @@ public final class Daemon implements AutoCloseable {
   }
 
   /** After a bug the state cannot be trusted, so the daemon exits and is fenced. */
-  private void failed(Throwable cause) {
+  private void exitAfterBug(Throwable cause) {
     LOG.error(
         "Bug: this daemon must exit. Its resources keep running, and the other nodes will fence"
             + " this node unless a new daemon rejoins in time",
@@ -315,7 +315,7 @@ public final class Daemon implements AutoCloseable {
   }
 
   /** Handles SIGTERM. Without halt, the exit status would not show a failed shutdown. */
-  private void asked() {
+  private void onSigterm() {
     shutDown();
     if (exitCode != OK) {
       Runtime.getRuntime().halt(exitCode);
@@ -345,12 +345,12 @@ public final class Daemon implements AutoCloseable {
   }
 
   private void checkLinks() {
-    nodeKeys.look();
-    messages.look();
+    nodeKeys.checkKeys();
+    messages.checkLinks();
   }
 
   /** On a name conflict, exits only if this daemon has not joined the cluster yet. */
-  private void duplicate(Optional<NodeName> refusedBy) {
+  private void onNameConflict(Optional<NodeName> refusedBy) {
     boolean byWitness = refusedBy.filter(witnesses::contains).isPresent();
     if (loop.term().equals(Term.NONE) && !byWitness && exitCode == OK) {
       DuplicateMarker marker = new DuplicateMarker(config);
@@ -358,46 +358,46 @@ public final class Daemon implements AutoCloseable {
       String why =
           refusedBy.isPresent() ? marker.explanation() : DuplicateMarker.takenName(config.node());
       LOG.error("{}; this daemon is exiting", why);
-      ExitReasonFile.tell(config.socket(), why);
+      ExitReasonFile.write(config.socket(), why);
       exitCode = FAILED;
       loop.stop();
     }
   }
 
-  private void carryOut(CoreEffect effect) {
+  private void execute(CoreEffect effect) {
     switch (effect) {
-      case CoreEffect.OfAgreement(AgreementEffect.Beat e) -> messages.beat(e);
+      case CoreEffect.OfAgreement(AgreementEffect.Beat e) -> messages.sendHeartbeat(e);
       case CoreEffect.OfAgreement(AgreementEffect.Send e) -> messages.send(e);
       case CoreEffect.SendController e -> messages.send(e);
       case CoreEffect.ForwardCall e -> messages.send(e);
       case CoreEffect.ForwardAnswer e -> messages.send(e);
       case CoreEffect.Answer e -> loop.answer(e);
-      case CoreEffect.RunOnWorker e -> lanes.work(e);
+      case CoreEffect.RunOnWorker e -> workers.submit(e);
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) -> disk.persist(e);
       case CoreEffect.TermBegan e -> {
-        agents.tell(executor -> executor.termBegan(e.term()));
-        fences.rounds().leads(e.leads());
+        agents.withExecutor(executor -> executor.termBegan(e.term()));
+        fences.deviceChecks().leads(e.leads());
         systemd.status("member of the cluster; the current leader term is " + e.term());
       }
       case CoreEffect.RunAgent e -> agents.run(e.request());
       case CoreEffect.CancelRecurring e ->
-          agents.tell(executor -> executor.cancelRecurring(e.operation()));
-      case CoreEffect.MayArrive e -> agents.mayArrive(e.resource());
+          agents.withExecutor(executor -> executor.cancelRecurring(e.operation()));
+      case CoreEffect.ExpectMigration e -> agents.expectMigration(e.resource());
       case CoreEffect.CancelQueued ignored -> agents.cancelQueued();
-      case CoreEffect.OfAgreement(AgreementEffect.ReadPower e) -> fences.read(e);
+      case CoreEffect.OfAgreement(AgreementEffect.ReadPower e) -> fences.readPower(e);
       case CoreEffect.OfAgreement(AgreementEffect.CheckPeerPower e) -> fences.checkPeer(e);
       case CoreEffect.Fence e -> fences.fence(e);
       case CoreEffect.CancelFence e -> fences.cancel(e);
-      case CoreEffect.AbortFence e -> fences.breakOff(e);
+      case CoreEffect.AbortFence e -> fences.abort(e);
 
-      case CoreEffect.AlertInput e -> alerts.tell(e);
-      case CoreEffect.FactsRequest e -> facts.find(e);
-      case CoreEffect.CheckFencing e -> fences.rounds().now(e.node());
-      case CoreEffect.DefinitionsChanged e -> use(e.definitions());
+      case CoreEffect.AlertInput e -> alerts.enqueue(e);
+      case CoreEffect.BlockingCall e -> localCalls.answer(e);
+      case CoreEffect.CheckFencing e -> fences.deviceChecks().now(e.node());
+      case CoreEffect.DefinitionsChanged e -> configure(e.definitions());
       case CoreEffect.WakeAt e ->
-          timedRules.set(e.moment(), () -> loop.post(new CoreEvent.WokenUp()));
-      case CoreEffect.StopAllAndExit e -> endEverything(e.reason());
-      case CoreEffect.WatchdogsKnown e -> fences.know(e);
+          timedRules.set(e.moment(), () -> loop.post(new CoreEvent.RecheckDue()));
+      case CoreEffect.StopAllAndExit e -> onEvicted(e.reason());
+      case CoreEffect.WatchdogsChanged e -> fences.updateWatchdogs(e);
       case CoreEffect.ShuttingDown e -> {
         hostShutdown.request(e.powerOffAt());
         agents.shuttingDown(e.guestDeadline());
@@ -407,8 +407,8 @@ public final class Daemon implements AutoCloseable {
         hostShutdown.left();
         leave(e.recorded(), e.detail());
       }
-      case CoreEffect.MonitorNow e -> agents.tell(executor -> executor.monitorNow(e.resource()));
-      case CoreEffect.NodeOff e -> agents.tell(executor -> executor.nodeIsOff(e.node()));
+      case CoreEffect.MonitorNow e -> agents.withExecutor(executor -> executor.monitorNow(e.resource()));
+      case CoreEffect.NodeOff e -> agents.withExecutor(executor -> executor.nodeIsOff(e.node()));
       case CoreEffect.StopsFailed e -> stopsFailed(e);
       case CoreEffect.ExitUncleanly ignored ->
           leave(false, "waiting to be fenced: some resources could not be stopped");
@@ -419,17 +419,17 @@ public final class Daemon implements AutoCloseable {
   }
 
   /** Applies configurations sequentially, so that the newest one takes effect last. */
-  private void use(Definitions definitions) {
+  private void configure(Definitions definitions) {
     loop.tickEvery(definitions.cluster().heartbeat().dividedBy(2));
-    relyOn(definitions);
-    doors.know(definitions);
-    alerts.use(definitions);
-    agents.use(definitions);
+    configureWatchdogs(definitions);
+    listeners.update(definitions);
+    alerts.configure(definitions);
+    agents.configure(definitions);
     nodeKeys.keys().witnesses(definitions.witnesses());
     definitionsThread.execute(() -> {
       try {
-        doors.admit();
-        fences.use(definitions);
+        listeners.updateSocketPermissions();
+        fences.configure(definitions);
         ActiveLinkAddresses next = addresses.after(definitions);
         next.needRestart().forEach(LOG::warn);
         messages.links().reconfigure(next.peers());
@@ -441,7 +441,7 @@ public final class Daemon implements AutoCloseable {
   }
 
   /** Local resources may also run elsewhere. The core stops them all, and then the daemon exits. */
-  private void endEverything(String reason) {
+  private void onEvicted(String reason) {
     LOG.error("the cluster considers this node fenced: {}; stopping all local resources", reason);
     blackBox.note(Note.Kind.DISOWNED, reason);
     exitCode = FAILED;
@@ -470,8 +470,8 @@ public final class Daemon implements AutoCloseable {
         List.of(
             tasks::close,
             () -> metrics.ifPresent(MetricServer::close),
-            doors::close,
-            lanes::close,
+            listeners::close,
+            workers::close,
             hardware::close,
             fences::close,
             jobs::close,
@@ -481,7 +481,7 @@ public final class Daemon implements AutoCloseable {
             disk::close,
             blackBox::close,
             alerts::close,
-            facts::close);
+            localCalls::close);
     for (Runnable each : inOrder) {
       try {
         each.run();

@@ -84,7 +84,7 @@ final class SelfFenceAdapter {
     return watchdog.isPresent();
   }
 
-  void use(Definitions definitions) {
+  void configure(Definitions definitions) {
     WatchdogPromise promise = WatchdogPromise.of(definitions, node);
     watchdog.ifPresent(w -> {
       w.relyOn(promise);
@@ -107,7 +107,7 @@ final class SelfFenceAdapter {
     }
     watchdog = found.join();
     if (watchdog.isPresent()) {
-      use(definitions);
+      configure(definitions);
     } else if (searchedAt.filter(at -> now.before(at.plus(SEARCH_INTERVAL))).isEmpty()) {
       searchedAt = Optional.of(now);
       Duration timeout = AutomaticWatchdogs.timeout(definitions, node).orElseThrow();
@@ -129,7 +129,7 @@ final class SelfFenceAdapter {
     return Optional.empty();
   }
 
-  void loopIsAlive(NodeCore core, MonoTime now, Loop loop) {
+  void onTick(NodeCore core, MonoTime now, Loop loop) {
     wantedBy.ifPresent(definitions -> acquire(definitions, now));
     watchdog.ifPresent(w -> {
       w.tick(

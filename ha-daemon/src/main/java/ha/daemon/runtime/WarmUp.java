@@ -179,7 +179,7 @@ final class WarmUp {
         .map(Actor::core)
         .anyMatch(core ->
             core.controller().isSettled()
-                && core.situation().leading().isPresent()
+                && core.apiView().leading().isPresent()
                 && Objects.requireNonNull(actors.get(STAYS)).core().activity()
                     == NodeActivity.SOMETHING);
   }

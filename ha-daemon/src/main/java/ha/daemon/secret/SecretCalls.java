@@ -50,7 +50,7 @@ public final class SecretCalls {
     return new PasswordChange(self, new NodeRequests(api, author)).run(wanted);
   }
 
-  public NodeSecrets take(SecretStep step) throws Refusal {
+  public NodeSecrets runStep(SecretStep step) throws Refusal {
     List<String> names = List.of();
     Optional<Trial> trial = Optional.empty();
     switch (step) {

@@ -269,7 +269,7 @@ final class ApiHandlerTest extends HandlerScene {
     call(Endpoints.PROGRESS, "patience=PT20S", "", leading());
 
     assertThat(handler.leadershipEnded()).hasSize(2);
-    assertThat(handler.isAwaited()).isFalse();
+    assertThat(handler.hasProgressPolls()).isFalse();
     assertThat(handler.leadershipEnded()).isEmpty();
   }
 

@@ -127,7 +127,7 @@ public abstract class FencePeerScene {
   public CallResult ask(NodeName node, FencePeerRequest request, Instant now) {
     ApiCall call = new ApiCall("POST", Endpoints.FENCE_PEER.path(), "", "", "root@" + node);
     try {
-      return new ReplicaHandler(situation(now), definitions(), call).take(request);
+      return new ReplicaHandler(situation(now), definitions(), call).handle(request);
     } catch (Refusal e) {
       return new CallResult.Refused(e.error());
     }

@@ -41,7 +41,7 @@ final class GuestRequestsTest extends HandlerScene {
 
   private void request(Order order, int format) throws Refusal {
     new OperatorRequestHandler(leadingIn(format), activeConfig.orElseThrow(), "root@alice")
-        .take(order)
+        .handle(order)
         .entries()
         .forEach(this::commit);
   }

@@ -35,7 +35,7 @@ final class TicketRequestsTest extends HandlerScene {
   private CallResult take(String ticket, State state, Optional<Instant> until) {
     try {
       return new OperatorRequestHandler(leading(), definitions, "root@alice")
-          .take(new Order.TicketOrder(ticket, state, until, "test"));
+          .handle(new Order.TicketOrder(ticket, state, until, "test"));
     } catch (Refusal e) {
       return new CallResult.Refused(e.error());
     }

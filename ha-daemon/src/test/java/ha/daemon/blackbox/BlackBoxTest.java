@@ -33,14 +33,14 @@ final class BlackBoxTest {
 
   private FormerEnd reopened(String boot) throws IOException {
     try (BlackBox box = open(boot)) {
-      return box.formerEnd().orElseThrow();
+      return box.lastExit().orElseThrow();
     }
   }
 
   @Test
   void theFirstDaemonFindsNothing() throws IOException {
     try (BlackBox box = open("boot-1")) {
-      assertThat(box.formerEnd()).isEmpty();
+      assertThat(box.lastExit()).isEmpty();
     }
     assertThat(Files.getPosixFilePermissions(directory.resolve("black-box")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -50,10 +50,10 @@ final class BlackBoxTest {
   void reportsHowThePreviousDaemonEnded() throws IOException {
     Instant last = wall.plusSeconds(60);
     try (BlackBox box = open("boot-1")) {
-      box.beat(INCARNATION);
+      box.recordAlive(INCARNATION);
       box.note(Note.Kind.WATCHDOG_STARVED, "may not act");
       wall = last;
-      box.beat(new Incarnation(8));
+      box.recordAlive(new Incarnation(8));
     }
     wall = wall.plusSeconds(120);
 
@@ -69,7 +69,7 @@ final class BlackBoxTest {
 
   private void endAfter(Optional<String> unproven, Consumer<BlackBox> then) throws IOException {
     try (BlackBox box = open("boot-1")) {
-      box.beat(INCARNATION);
+      box.recordAlive(INCARNATION);
       box.powerOffBegins(new NodeName("bob"), "bob-bmc", unproven);
       then.accept(box);
     }
@@ -98,7 +98,7 @@ final class BlackBoxTest {
             box -> box.note(Note.Kind.WATCHDOG_STARVED, "may not act"),
             box -> {
               wall = wall.plusSeconds(40);
-              box.beat(INCARNATION);
+              box.recordAlive(INCARNATION);
             });
     for (Consumer<BlackBox> then : others) {
       endAfter(Optional.of("key"), then);
@@ -109,7 +109,7 @@ final class BlackBoxTest {
   @Test
   void aDaemonThatNeverRanIsNotRemembered() throws IOException {
     try (BlackBox box = open("boot-1")) {
-      box.beat(INCARNATION);
+      box.recordAlive(INCARNATION);
       box.note(Note.Kind.ENDED, "asked to");
     }
     open("boot-1").close();
@@ -120,11 +120,11 @@ final class BlackBoxTest {
   @Test
   void omitsNotesOfEarlierDaemonRuns() throws IOException {
     try (BlackBox box = open("boot-1")) {
-      box.beat(INCARNATION);
+      box.recordAlive(INCARNATION);
       box.note(Note.Kind.ENDED, "asked to");
     }
     try (BlackBox box = open("boot-1")) {
-      box.beat(INCARNATION);
+      box.recordAlive(INCARNATION);
     }
 
     FormerEnd end = reopened("boot-1");
@@ -136,11 +136,11 @@ final class BlackBoxTest {
   @Test
   void heartbeatsDoNotOverwriteNotes() throws IOException {
     try (BlackBox box = open("boot-1")) {
-      box.beat(INCARNATION);
+      box.recordAlive(INCARNATION);
       box.note(Note.Kind.FENCE_ORDERED, "stop of web failed");
       for (int i = 0; i < 150; i++) {
         wall = wall.plusSeconds(5);
-        box.beat(INCARNATION);
+        box.recordAlive(INCARNATION);
       }
     }
 
@@ -153,7 +153,7 @@ final class BlackBoxTest {
   @Test
   void longLinesAreCutAndTheFileNeverGrows() throws IOException {
     try (BlackBox box = open("boot-1")) {
-      box.beat(INCARNATION);
+      box.recordAlive(INCARNATION);
       for (int i = 0; i < 100; i++) {
         box.note(Note.Kind.ALONE, "ä\"\\".repeat(400));
       }
@@ -168,7 +168,7 @@ final class BlackBoxTest {
   @Test
   void tornSectorLosesOnlyItsOwnLine() throws IOException {
     try (BlackBox box = open("boot-1")) {
-      box.beat(INCARNATION);
+      box.recordAlive(INCARNATION);
       box.note(Note.Kind.ALONE, "first");
       box.note(Note.Kind.MEMBER, "second");
     }

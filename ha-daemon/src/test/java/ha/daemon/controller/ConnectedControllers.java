@@ -209,7 +209,7 @@ public final class ConnectedControllers {
       for (NodeName name : nodes.keySet()) {
         if (wakes.getOrDefault(name, Instant.MAX).compareTo(wall) <= 0) {
           wakes.remove(name);
-          step(name, new CoreEvent.WokenUp());
+          step(name, new CoreEvent.RecheckDue());
         }
       }
       settle();
@@ -220,7 +220,7 @@ public final class ConnectedControllers {
     effects.add(effect);
     switch (effect) {
       case CoreEffect.SendController e ->
-          waiting.add(() -> step(e.to(), new CoreEvent.ControllerSaid(name, e.message())));
+          waiting.add(() -> step(e.to(), new CoreEvent.MessageReceived(name, e.message())));
       case ControllerEffect.ForAgreement(AgreementEvent.Append e) ->
           waiting.add(() -> {
             e.entries().forEach(entry -> record(name, entry));
@@ -237,7 +237,7 @@ public final class ConnectedControllers {
       case CoreEffect.CancelFence e -> told(name, "[cancels the fence]");
       case CoreEffect.AbortFence e -> told(name, "[breaks the fence off]");
       case CoreEffect.StopsFailed e -> told(name, "[could not stop " + e.resources() + "]");
-      case ControllerEffect.ForAgreement(AgreementEvent.Condemned e) ->
+      case ControllerEffect.ForAgreement(AgreementEvent.OwnFenceRequired e) ->
           told(name, "[is to be fenced: " + e.reason() + "]");
       case ControllerEffect.Leave ignored -> told(name, "[says goodbye]");
       case CoreEffect.ExitUncleanly ignored -> told(name, "[exits without goodbye]");

@@ -92,8 +92,8 @@ final class EvacuationScene {
   }
 
   void order(Order order) throws Refusal {
-    new OperatorRequestHandler(view(), view().whileLeading(), "root@alice")
-        .take(order)
+    new OperatorRequestHandler(view(), view().requireLeader(), "root@alice")
+        .handle(order)
         .entries()
         .forEach(this::commit);
   }

@@ -327,10 +327,10 @@ final class FencingTest {
 
     Fence fence = Stage.of(Fence.class, first).getFirst();
     assertThat(fence.node()).isEqualTo(CAROL);
-    assertThat(Stage.forAgreement(AgreementEvent.Condemned.class, first)).isEmpty();
+    assertThat(Stage.forAgreement(AgreementEvent.OwnFenceRequired.class, first)).isEmpty();
 
     List<ControllerEffect> off = progress(fence, FAILED);
-    assertThat(Stage.forAgreement(AgreementEvent.Condemned.class, off)).isNotEmpty();
+    assertThat(Stage.forAgreement(AgreementEvent.OwnFenceRequired.class, off)).isNotEmpty();
     assertThat(Stage.of(Fence.class, alice.all)).extracting(Fence::node).doesNotContain(ALICE);
     assertThat(Stage.entries(alice.all))
         .as("else the others would take it for one that was lost")

@@ -115,7 +115,7 @@ final class RecheckTimerTest {
     alice.lead(ALICE, BOB);
     int before = alice.decisions;
 
-    alice.step(new CoreEvent.WokenUp());
+    alice.step(new CoreEvent.RecheckDue());
 
     assertThat(alice.decisions).isEqualTo(before + 1);
   }

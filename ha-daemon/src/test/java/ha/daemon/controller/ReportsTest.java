@@ -187,8 +187,8 @@ final class ReportsTest {
 
     assertThat(
             Stage.forAgreement(
-                AgreementEvent.ClaimChanged.class, alice.pass(Duration.ofMillis(50))))
-        .containsExactly(new AgreementEvent.ClaimChanged(1));
+                AgreementEvent.FencePriorityChanged.class, alice.pass(Duration.ofMillis(50))))
+        .containsExactly(new AgreementEvent.FencePriorityChanged(1));
   }
 
   private Report remarked(long version, OperationNote remark) {

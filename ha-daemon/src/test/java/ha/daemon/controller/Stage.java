@@ -138,7 +138,7 @@ public final class Stage {
   }
 
   public List<ControllerEffect> hear(NodeName from, ControllerMessage message) {
-    return step(new CoreEvent.ControllerSaid(from, message));
+    return step(new CoreEvent.MessageReceived(from, message));
   }
 
   /** Advances the clocks and sends a tick. */

@@ -27,7 +27,7 @@ final class StartWithoutQuorumTest {
           Scheduler::decide);
 
   private List<String> operationsAfterTheProbe(ClusterRecord onDisk) {
-    alice.controller().startsWith(onDisk);
+    alice.controller().setStateOnDisk(onDisk);
     alice.step(
         new CoreEvent.OperationEnded(
             Optional.empty(),

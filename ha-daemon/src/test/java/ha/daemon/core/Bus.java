@@ -127,7 +127,7 @@ final class Bus {
   }
 
   NodeName leader() {
-    return core(cores.firstKey()).situation().leader().orElseThrow();
+    return core(cores.firstKey()).apiView().leader().orElseThrow();
   }
 
   NodeName follower() {
@@ -213,15 +213,15 @@ final class Bus {
                       from,
                       n,
                       new CoreEvent.ForAgreement(
-                          new AgreementEvent.PeerSaid(from, e.life(), e.message()))));
+                          new AgreementEvent.PeerMessageReceived(from, e.life(), e.message()))));
       case CoreEffect.OfAgreement(AgreementEffect.Send e) ->
           send(
               from,
               e.to(),
               new CoreEvent.ForAgreement(
-                  new AgreementEvent.PeerSaid(from, e.life(), edge.apply(e.message()))));
+                  new AgreementEvent.PeerMessageReceived(from, e.life(), edge.apply(e.message()))));
       case CoreEffect.SendController e ->
-          send(from, e.to(), new CoreEvent.ControllerSaid(from, e.message()));
+          send(from, e.to(), new CoreEvent.MessageReceived(from, e.message()));
       case CoreEffect.ForwardCall e ->
           send(from, e.to(), new CoreEvent.CallForwarded(from, e.number(), e.call()));
       case CoreEffect.ForwardAnswer e -> {
@@ -232,7 +232,7 @@ final class Bus {
       case CoreEffect.Answer e -> answers(e.number()).add(e.reply());
       case CoreEffect.AskNodes e -> {
         ApiReply reply = ApiReply.ok(e.what().answer().apply(List.of()));
-        waiting.add(() -> step(from, new CoreEvent.FactsGathered(e.number(), reply)));
+        waiting.add(() -> step(from, new CoreEvent.LocalCallAnswered(e.number(), reply)));
       }
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) -> {
         writes.add(e.write());

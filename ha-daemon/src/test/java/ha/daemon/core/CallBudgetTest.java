@@ -113,7 +113,7 @@ final class CallBudgetTest {
       mono = mono.plus(definitions.cluster().heartbeat().dividedBy(2));
       step(new CoreEvent.Tick());
     }
-    assertThat(core.situation().leading()).isPresent();
+    assertThat(core.apiView().leading()).isPresent();
   }
 
   private void step(CoreEvent event) {
@@ -132,8 +132,8 @@ final class CallBudgetTest {
       case CoreEffect.RunOnWorker e -> waiting.add(e.work().get());
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) ->
           waiting.add(new CoreEvent.ForAgreement(new AgreementEvent.Persisted(e.ticket())));
-      case CoreEffect.GatherFacts e ->
-          waiting.add(new CoreEvent.FactsGathered(e.number(), new ApiReply(200, "{}")));
+      case CoreEffect.AnswerLocally e ->
+          waiting.add(new CoreEvent.LocalCallAnswered(e.number(), new ApiReply(200, "{}")));
       case CoreEffect.Answer e -> answer = Optional.of(e.reply());
       case CoreEffect ignored -> {}
     }

@@ -67,7 +67,7 @@ final class FailoverCheckTest {
   }
 
   private static FailoverReadiness check(Bus bus) {
-    return FailoverCheck.now(bus.core(bus.leader()).situation(), Scheduler::decide).orElseThrow();
+    return FailoverCheck.now(bus.core(bus.leader()).apiView(), Scheduler::decide).orElseThrow();
   }
 
   private static <A> A ask(Bus bus, Endpoint<?, A> endpoint, Record request, Class<A> answer) {
@@ -86,7 +86,7 @@ final class FailoverCheckTest {
   @Test
   void anEarlierResultIsNotReadyWhileTheCheckIsDeferred() {
     Bus bus = running(CLUSTER);
-    ApiView view = bus.core(bus.leader()).situation();
+    ApiView view = bus.core(bus.leader()).apiView();
     Definitions definitions = view.definitions().orElseThrow();
     VirtualTasks daemon = new VirtualTasks();
     FailoverWatch watch = new FailoverWatch(Scheduler::decide, daemon.tasks, () -> view);
@@ -217,7 +217,7 @@ final class FailoverCheckTest {
     report(bus, ALICE, HostReport.UUID, "03000200-0400-0500-0006-000700080009");
     report(bus, BOB, HostReport.UUID, "03000200-0400-0500-0006-000700080009");
     assertThat(
-            new StatusBuilder(bus.core(bus.leader()).situation())
+            new StatusBuilder(bus.core(bus.leader()).apiView())
                 .build(Optional.empty())
                 .problems())
         .anyMatch(problem -> problem.is(DuplicateHostUuid.class));

@@ -132,7 +132,7 @@ final class GeneratedRequestsTest {
 
     void run() throws IOException {
       bus.pass(Duration.ofSeconds(5));
-      assertThat(bus.core(ALICE).situation().leader()).isPresent();
+      assertThat(bus.core(ALICE).apiView().leader()).isPresent();
       startAndCancelJob();
       createAndRevokeToken();
       for (int i = 0; i < PER_CLUSTER; i++) {
@@ -305,8 +305,8 @@ final class GeneratedRequestsTest {
           }
         }
         case CoreEffect.ForwardCall e -> assertThat(Json.bytes(e.call())).isNotEmpty();
-        case CoreEffect.GatherFacts e ->
-            bus.later(node, new CoreEvent.FactsGathered(e.number(), answerLocally(node, e.call())));
+        case CoreEffect.AnswerLocally e ->
+            bus.later(node, new CoreEvent.LocalCallAnswered(e.number(), answerLocally(node, e.call())));
         case CoreEffect _ -> {}
       }
     }

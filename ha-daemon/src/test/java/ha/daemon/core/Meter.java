@@ -37,9 +37,9 @@ final class Meter {
 
   private static String name(CoreEvent event) {
     return switch (event) {
-      case CoreEvent.ForAgreement(AgreementEvent.PeerSaid e) ->
+      case CoreEvent.ForAgreement(AgreementEvent.PeerMessageReceived e) ->
           e.message().getClass().getSimpleName();
-      case CoreEvent.ControllerSaid e -> e.message().getClass().getSimpleName();
+      case CoreEvent.MessageReceived e -> e.message().getClass().getSimpleName();
       case CoreEvent e -> e.getClass().getSimpleName();
     };
   }

@@ -35,11 +35,11 @@ final class MetricCountersTest {
   @Test
   void measuresDecisionsThatCame() {
     MonoTime start = new MonoTime(0);
-    counters.asked(1, start);
-    counters.asked(2, start.plus(Duration.ofMillis(10)));
+    counters.planRequested(1, start);
+    counters.planRequested(2, start.plus(Duration.ofMillis(10)));
 
-    counters.decided(2, start.plus(Duration.ofMillis(30)));
-    counters.decided(1, start.plus(Duration.ofMillis(90)));
+    counters.planComputed(2, start.plus(Duration.ofMillis(30)));
+    counters.planComputed(1, start.plus(Duration.ofMillis(90)));
 
     assertThat(counters.counts().decisions()).isEqualTo(1);
     assertThat(counters.counts().deciding()).isEqualTo(Duration.ofMillis(20));

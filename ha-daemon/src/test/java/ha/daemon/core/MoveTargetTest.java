@@ -70,7 +70,7 @@ final class MoveTargetTest {
   void theFailoverIsStillReady() {
     move("web");
 
-    assertThat(FailoverCheck.now(bus.core(bus.leader()).situation(), Scheduler::decide))
+    assertThat(FailoverCheck.now(bus.core(bus.leader()).apiView(), Scheduler::decide))
         .map(readiness -> readiness.summary())
         .contains("failover is ready: the services would survive the loss of any one node");
   }
@@ -87,7 +87,7 @@ final class MoveTargetTest {
   }
 
   private List<NodeName> nodesOf(String resource) {
-    return bus.core(bus.leader()).situation().reports().entrySet().stream()
+    return bus.core(bus.leader()).apiView().reports().entrySet().stream()
         .filter(report ->
             new NodeHistory(report.getValue().history())
                 .active()

@@ -59,9 +59,9 @@ final class NodeCoreTest {
 
   @Test
   void formAClusterAndSeedItsDefinitionsOnce() {
-    assertThat(bus.core(ALICE).situation().leader())
+    assertThat(bus.core(ALICE).apiView().leader())
         .isPresent()
-        .isEqualTo(bus.core(BOB).situation().leader());
+        .isEqualTo(bus.core(BOB).apiView().leader());
     assertThat(bus.core(ALICE).controller().record().revisions()).hasSize(1);
     assertThat(bus.core(BOB).controller().record())
         .isEqualTo(bus.core(ALICE).controller().record());
@@ -98,7 +98,7 @@ final class NodeCoreTest {
     OffConfirmed off = new OffConfirmed("pdu", "read back", fence.incarnation(), true);
     bus.step(stays, new CoreEvent.FenceProgressed(request, off));
     bus.pass(Duration.ofSeconds(1));
-    assertThat(bus.core(stays).situation().leader()).contains(stays);
+    assertThat(bus.core(stays).apiView().leader()).contains(stays);
 
     bus.plan = release(stays);
     bus.step(stays, new CoreEvent.LeaveRequested());

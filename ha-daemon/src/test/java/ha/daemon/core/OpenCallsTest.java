@@ -28,7 +28,7 @@ final class OpenCallsTest {
     calls.tick(START, out);
     calls.forward(LEADER, true, 1, ApiCall.to(endpoint, "", "root@bob"), START, out);
     out.clear();
-    calls.leaderIs(Optional.empty(), out);
+    calls.leaderChanged(Optional.empty(), out);
   }
 
   private List<Integer> statuses() {

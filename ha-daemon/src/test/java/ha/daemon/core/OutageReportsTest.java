@@ -79,7 +79,7 @@ final class OutageReportsTest {
   }
 
   private Instant now() {
-    return bus.core(ALICE).situation().at();
+    return bus.core(ALICE).apiView().at();
   }
 
   private void report(FenceProgress progress) {
@@ -258,7 +258,7 @@ final class OutageReportsTest {
   private void links(LinkState first, LinkState second, int seconds) {
     bus.step(
         ALICE,
-        new CoreEvent.LinksSeen(
+        new CoreEvent.LinkStatesChanged(
             new TreeMap<>(Map.of(BOB, List.of(link(0, first), link(1, second))))));
     bus.pass(Duration.ofSeconds(seconds));
   }

@@ -75,7 +75,7 @@ final class ReplicaViewsTest {
   }
 
   private Instant report(NodeName node, String words) {
-    Instant at = bus.core(node).situation().at();
+    Instant at = bus.core(node).apiView().at();
     bus.step(
         node,
         new CoreEvent.AttributeSet("drbd-web-disk", Optional.of("resource=web-disk " + words)));
@@ -241,7 +241,7 @@ final class ReplicaViewsTest {
                   Optional.of(cause))));
       pass(2);
     }
-    var marks = bus.core(ALICE).situation().record().outdatedReplicas(disk);
+    var marks = bus.core(ALICE).apiView().record().outdatedReplicas(disk);
     bus.step(
         ALICE,
         new CoreEvent.AttributeSet(

@@ -270,7 +270,7 @@ final class TroubledClusters {
   }
 
   static CoreEvent links(LinkStatus... toBob) {
-    return new CoreEvent.LinksSeen(new TreeMap<>(Map.of(BOB, List.of(toBob))));
+    return new CoreEvent.LinkStatesChanged(new TreeMap<>(Map.of(BOB, List.of(toBob))));
   }
 
   private static ApiReply order(Bus bus, Order order) {

@@ -68,7 +68,7 @@ final class WitnessFilterTest {
   }
 
   private void carolSays(NodeName to, PeerMessage message) {
-    bus.step(to, new CoreEvent.ForAgreement(new AgreementEvent.PeerSaid(CAROL, FIRST, message)));
+    bus.step(to, new CoreEvent.ForAgreement(new AgreementEvent.PeerMessageReceived(CAROL, FIRST, message)));
     bus.settle();
   }
 
@@ -146,7 +146,7 @@ final class WitnessFilterTest {
     Term term = bus.core(ALICE).controller().term();
     bus.step(
         ALICE,
-        new CoreEvent.ControllerSaid(CAROL, new ControllerMessage.Report(term, FIRST, changes)));
+        new CoreEvent.MessageReceived(CAROL, new ControllerMessage.Report(term, FIRST, changes)));
     bus.pass(Duration.ofSeconds(1));
     assertThat(Json.text(bus.core(ALICE).controller().record())).doesNotContain("score");
   }

@@ -88,11 +88,11 @@ class DeviceIdentityTest {
       Path state = Files.createDirectories(root.resolve(name.value()));
       definitions = first;
       box = BlackBox.open(state, LIFE, InstantSource.system(), boot, AMPLE);
-      box.beat(LIFE);
+      box.recordAlive(LIFE);
       edge = new FenceAdapter(root, name, LIFE, uuid, this::post);
       edge.persistIn(state, box);
-      edge.hearBy(DeviceIdentityTest.this::isOnline);
-      edge.use(first);
+      edge.setPeerProbe(DeviceIdentityTest.this::isOnline);
+      edge.configure(first);
       members.add(this);
     }
 
@@ -114,7 +114,7 @@ class DeviceIdentityTest {
     void apply(Definitions next) {
       definitions = next;
       commit(new LedgerEntry.DefinitionsApplied(Instant.EPOCH, "", "root@alice", "test"));
-      edge.use(next);
+      edge.configure(next);
     }
 
     void until(Callable<Boolean> condition) {
@@ -154,7 +154,7 @@ class DeviceIdentityTest {
     @Override
     public void close() {
       members.remove(this);
-      edge.breakOff(new CoreEffect.AbortFence(request, "the test has ended"));
+      edge.abort(new CoreEffect.AbortFence(request, "the test has ended"));
       edge.close();
       box.close();
     }

@@ -86,7 +86,7 @@ class IdleLoopTest {
   private void hears() {
     loop.post(
         new CoreEvent.ForAgreement(
-            new AgreementEvent.PeerSaid(OTHER, new Incarnation(7), beats.getFirst())));
+            new AgreementEvent.PeerMessageReceived(OTHER, new Incarnation(7), beats.getFirst())));
   }
 
   @Test

@@ -121,12 +121,12 @@ public final class Agreement {
   }
 
   /** Sets the function that adds details for reports to the entries that begin a term. */
-  public void annotateWith(UnaryOperator<LedgerEntry> annotation) {
+  public void setLossAnnotator(UnaryOperator<LedgerEntry> annotation) {
     state.annotation = annotation;
   }
 
   /** Enables the grace period for crashed daemons. */
-  public void awaitRestarts(RestartPolicy policy) {
+  public void setRestartPolicy(RestartPolicy policy) {
     state.grace.use(policy);
   }
 
@@ -135,7 +135,7 @@ public final class Agreement {
     return state.grace.awaited();
   }
 
-  public void takeoverFrom(TakeoverPolicy policy) {
+  public void setTakeoverVolumes(TakeoverPolicy policy) {
     state.takeover.use(policy);
   }
 
@@ -212,7 +212,7 @@ public final class Agreement {
    * on an idle node, and in a large cluster that sends hundreds of heartbeats.
    */
   private boolean isRoutine(AgreementEvent event) {
-    return event instanceof AgreementEvent.PeerSaid(var from, var incarnation, PeerMessage.Beat _)
+    return event instanceof AgreementEvent.PeerMessageReceived(var from, var incarnation, PeerMessage.Beat _)
         && (!announcer.isAnnounced() || mayAct(state.now))
         && (calm || (!state.hubs.areAll() && !state.role.ledBy(from, incarnation)));
   }
@@ -238,7 +238,7 @@ public final class Agreement {
         state.detector.upkeep();
         earlyPowerCheck.upkeep();
       }
-      case AgreementEvent.PeerSaid said -> received(said);
+      case AgreementEvent.PeerMessageReceived said -> received(said);
       case AgreementEvent.ProcessGone gone -> state.grace.portClosed(gone.node());
       case AgreementEvent.ProcessStarted started -> state.grace.processStarted(started.node());
       case AgreementEvent.PowerIsOff off -> earlyPowerCheck.answered(off);
@@ -268,12 +268,12 @@ public final class Agreement {
         state.detector.fenced(fences.nodes());
         state.power.inProgress(fences.nodes());
       }
-      case AgreementEvent.ClaimChanged changed -> state.fencingPriority = changed.claim();
+      case AgreementEvent.FencePriorityChanged changed -> state.fencingPriority = changed.claim();
       case AgreementEvent.SettingsChanged e -> state.detectionChange.apply(e.settings());
-      case AgreementEvent.RecordWritten e -> state.log.compact(e.index(), e.term(), e.state());
+      case AgreementEvent.SnapshotSerialized e -> state.log.compact(e.index(), e.term(), e.state());
       case AgreementEvent.LeaveRequested ignored -> state.shutdown.request();
-      case AgreementEvent.Condemned condemned -> state.awaitingFence.begin(condemned.reason());
-      case AgreementEvent.LeadAloneOrdered ordered -> state.twoNodes.quorumForced(ordered);
+      case AgreementEvent.OwnFenceRequired condemned -> state.awaitingFence.begin(condemned.reason());
+      case AgreementEvent.QuorumForced ordered -> state.twoNodes.quorumForced(ordered);
       case AgreementEvent.TieBreakerReviewed review -> state.tieBreaker.reviewed(review);
       case AgreementEvent.WrittenAloneIsCurrent _ -> state.takeover.writesAreCurrent();
     }
@@ -295,7 +295,7 @@ public final class Agreement {
     leaderTerm.append(append.token(), append.entries());
   }
 
-  private void received(AgreementEvent.PeerSaid said) {
+  private void received(AgreementEvent.PeerMessageReceived said) {
     NodeName from = said.from();
     Incarnation incarnation = said.incarnation();
     Peer peer = state.detector.of(from);
@@ -344,12 +344,12 @@ public final class Agreement {
 
   private void message(NodeName from, Incarnation incarnation, Peer peer, PeerMessage message) {
     switch (message) {
-      case PeerMessage.Beat beat -> beat(from, incarnation, peer, beat);
+      case PeerMessage.Beat beat -> onHeartbeat(from, incarnation, peer, beat);
       case PeerMessage.Propose propose -> state.role.proposed(from, incarnation, propose);
       case PeerMessage.Append append -> state.role.append(from, incarnation, append);
       case PeerMessage.Install install -> state.role.install(from, incarnation, install);
       case PeerMessage.Fetch fetch -> CatchUp.answer(state, from, incarnation, fetch);
-      case Outcast outcast -> outcast(from, outcast);
+      case Outcast outcast -> onExcluded(from, outcast);
       case PeerMessage.Farewell farewell -> state.shutdown.farewell(farewell);
       case PeerMessage.Noticed noticed -> state.gaps.reported(noticed);
       case PeerMessage.TakeOver takeOver -> state.election.nominated(takeOver);
@@ -373,7 +373,7 @@ public final class Agreement {
     }
   }
 
-  private void beat(NodeName from, Incarnation incarnation, Peer peer, PeerMessage.Beat beat) {
+  private void onHeartbeat(NodeName from, Incarnation incarnation, Peer peer, PeerMessage.Beat beat) {
     if (!state.detector.heard(peer, beat)) {
       return;
     }
@@ -413,7 +413,7 @@ public final class Agreement {
     }
   }
 
-  private void outcast(NodeName from, Outcast outcast) {
+  private void onExcluded(NodeName from, Outcast outcast) {
     if (!outcast.incarnation().equals(state.incarnation) || state.needsNewIncarnation) {
       return;
     }

@@ -17,7 +17,7 @@ public sealed interface AgreementEvent {
   record Tick() implements AgreementEvent {}
 
   /** A message from a peer, authenticated by the link layer. */
-  record PeerSaid(NodeName from, Incarnation incarnation, PeerMessage message)
+  record PeerMessageReceived(NodeName from, Incarnation incarnation, PeerMessage message)
       implements AgreementEvent {}
 
   /**
@@ -113,20 +113,20 @@ public sealed interface AgreementEvent {
    * The total priority of the local resources changed. In a two-node cluster, the node with the
    * higher total fences first.
    */
-  record ClaimChanged(long claim) implements AgreementEvent {}
+  record FencePriorityChanged(long claim) implements AgreementEvent {}
 
   /** The timeouts changed, through the configuration or by automatic tuning. */
   record SettingsChanged(ClusterSettings settings) implements AgreementEvent {}
 
   /** A snapshot of the cluster state at a committed index, which allows log compaction. */
-  record RecordWritten(long index, Term term, String state) implements AgreementEvent {}
+  record SnapshotSerialized(long index, Term term, String state) implements AgreementEvent {}
 
   /** Clean shutdown; the controller has stopped everything here. */
   record LeaveRequested() implements AgreementEvent {}
 
   /** The other nodes must fence this node. */
-  record Condemned(String reason) implements AgreementEvent {}
+  record OwnFenceRequired(String reason) implements AgreementEvent {}
 
   /** An administrator forces quorum on one of two nodes, although its state may be outdated. */
-  record LeadAloneOrdered(String author, String reason) implements AgreementEvent {}
+  record QuorumForced(String author, String reason) implements AgreementEvent {}
 }

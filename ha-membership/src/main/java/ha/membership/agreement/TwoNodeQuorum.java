@@ -74,7 +74,7 @@ final class TwoNodeQuorum {
   /** Only reported: why the last fence since the loss of the peer did not succeed. */
   private Optional<AgreementEvent.FenceFailed> lastFailure = Optional.empty();
 
-  private AgreementEvent.@Nullable LeadAloneOrdered order;
+  private AgreementEvent.@Nullable QuorumForced order;
 
   /**
    * Evidence that an incarnation has ended.
@@ -300,7 +300,7 @@ final class TwoNodeQuorum {
     lastFailure = Optional.of(event);
   }
 
-  void quorumForced(AgreementEvent.LeadAloneOrdered event) {
+  void quorumForced(AgreementEvent.QuorumForced event) {
     Optional<NodeName> peer = other().or(state.tieBreaker::peerBesideWitness);
     if (peer.isEmpty()) {
       state.logMessage(

@@ -144,7 +144,7 @@ final class Chaos {
       }
       case 12 -> {
         if (on(10) && host.running()) {
-          host.event(new AgreementEvent.ClaimChanged(random.nextInt(4)));
+          host.event(new AgreementEvent.FencePriorityChanged(random.nextInt(4)));
         }
       }
       case 13 -> {

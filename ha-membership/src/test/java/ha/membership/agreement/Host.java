@@ -459,7 +459,7 @@ final class Host {
     AgreementView view = view();
     var at = view.last();
     if (view.commit() == at.index() && view.commit() > 0) {
-      event(new AgreementEvent.RecordWritten(at.index(), at.term(), "to " + at));
+      event(new AgreementEvent.SnapshotSerialized(at.index(), at.term(), "to " + at));
     }
   }
 

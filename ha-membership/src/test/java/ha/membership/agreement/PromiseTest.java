@@ -89,7 +89,7 @@ final class PromiseTest {
       TreeMap<NodeName, PeerMessage.Echo> echoes =
           new TreeMap<>(Map.of(CAROL, new PeerMessage.Echo(INCARNATION, seq)));
       step(
-          new AgreementEvent.PeerSaid(
+          new AgreementEvent.PeerMessageReceived(
               from,
               INCARNATION,
               new PeerMessage.Beat(
@@ -118,7 +118,7 @@ final class PromiseTest {
     TreeMap<NodeName, Incarnation> members = new TreeMap<>();
     List.of(ALICE, BOB, CAROL).forEach(node -> members.put(node, INCARNATION));
     step(
-        new AgreementEvent.PeerSaid(
+        new AgreementEvent.PeerMessageReceived(
             from,
             INCARNATION,
             new PeerMessage.Propose(new Term(term), members, 5, false, Position.START)));
@@ -136,8 +136,8 @@ final class PromiseTest {
   void nodeThatReusesAnOldIncarnationIsSentTheLatest() {
     hear();
     Incarnation newer = new Incarnation(7);
-    step(new AgreementEvent.PeerSaid(BOB, newer, new PeerMessage.Farewell(newer)));
-    step(new AgreementEvent.PeerSaid(BOB, INCARNATION, new PeerMessage.Farewell(INCARNATION)));
+    step(new AgreementEvent.PeerMessageReceived(BOB, newer, new PeerMessage.Farewell(newer)));
+    step(new AgreementEvent.PeerMessageReceived(BOB, INCARNATION, new PeerMessage.Farewell(INCARNATION)));
 
     assertThat(sent(BOB, PeerMessage.Outcast.class))
         .containsExactly(new PeerMessage.Outcast(INCARNATION, Standing.LOST, newer));
@@ -152,7 +152,7 @@ final class PromiseTest {
     List<LogEntry> entries = List.of(new LogEntry(1, new Term(2), began));
     carol =
         agreement(new PersistentState(Meta.fresh(INCARNATION), LedgerSnapshot.EMPTY, entries, 0));
-    step(new AgreementEvent.PeerSaid(BOB, INCARNATION, new PeerMessage.Farewell(INCARNATION)));
+    step(new AgreementEvent.PeerMessageReceived(BOB, INCARNATION, new PeerMessage.Farewell(INCARNATION)));
 
     assertThat(sent(BOB, PeerMessage.Outcast.class))
         .containsExactly(new PeerMessage.Outcast(INCARNATION, Standing.LOST, newer));
@@ -185,7 +185,7 @@ final class PromiseTest {
     hear(ALICE);
     members = new TreeMap<>(Map.of(ALICE, INCARNATION, CAROL, INCARNATION));
     step(
-        new AgreementEvent.PeerSaid(
+        new AgreementEvent.PeerMessageReceived(
             ALICE,
             INCARNATION,
             new PeerMessage.Propose(new Term(4), members, 5, false, Position.START)));
@@ -197,7 +197,7 @@ final class PromiseTest {
   void nextIncarnationExceedsAllKnownOnes() {
     Incarnation known = new Incarnation(World.EPOCH.toEpochMilli() + 1_000_000);
     step(
-        new AgreementEvent.PeerSaid(
+        new AgreementEvent.PeerMessageReceived(
             ALICE, INCARNATION, new PeerMessage.Outcast(INCARNATION, Standing.LOST, known)));
     step(new AgreementEvent.Persisted(write().ticket()));
 
@@ -275,7 +275,7 @@ final class PromiseTest {
     assertThat(sent(BOB, PeerMessage.Promise.class)).hasSize(1);
     effects.clear();
     step(
-        new AgreementEvent.PeerSaid(
+        new AgreementEvent.PeerMessageReceived(
             ALICE, INCARNATION, new PeerMessage.Append(new Term(4), Position.START, List.of(), 0)));
     assertThat(sent(ALICE, PeerMessage.Appended.class)).isEmpty();
   }
@@ -284,7 +284,7 @@ final class PromiseTest {
   void messageOfAnOlderIncarnationIsDropped() {
     hear();
     step(
-        new AgreementEvent.PeerSaid(
+        new AgreementEvent.PeerMessageReceived(
             ALICE, new Incarnation(7), new PeerMessage.Farewell(INCARNATION)));
     propose(ALICE, 4);
     assertThat(effects.stream().filter(AgreementEffect.Persist.class::isInstance)).isEmpty();
@@ -305,7 +305,7 @@ final class PromiseTest {
     LedgerSnapshot snapshot =
         new LedgerSnapshot(new Position(new Term(2), 2), MembershipRecord.EMPTY, "as of 2");
     step(
-        new AgreementEvent.PeerSaid(
+        new AgreementEvent.PeerMessageReceived(
             ALICE, INCARNATION, new PeerMessage.Install(new Term(4), snapshot, false)));
 
     assertThat(carol.view().commit()).isEqualTo(2);

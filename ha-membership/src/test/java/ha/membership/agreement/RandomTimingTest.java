@@ -137,14 +137,14 @@ final class RandomTimingTest {
       other.startAll();
       assertThat(other.runUntil(() -> other.together(other.all()), Duration.ofSeconds(5)))
           .isPresent();
-      follower.event(new AgreementEvent.ClaimChanged(1));
+      follower.event(new AgreementEvent.FencePriorityChanged(1));
       other.run(Duration.ofSeconds(1));
 
       Duration longerThanALease = other.settings.lease().plusMillis(20);
       leader.pause(longerThanALease);
       other.run(longerThanALease);
       other.run(Duration.ofMillis(moment / 4));
-      leader.event(new AgreementEvent.ClaimChanged(2));
+      leader.event(new AgreementEvent.FencePriorityChanged(2));
       other.run(Duration.ofSeconds(1));
 
       assertThat(other.together(other.all())).as(other.picture()).isTrue();

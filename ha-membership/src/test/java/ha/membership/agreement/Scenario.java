@@ -70,11 +70,11 @@ final class Scenario {
       case "until" -> until(rest);
       case "write" -> write(rest[0]);
       case "define" -> define(rest);
-      case "claim" -> event(rest[0], new AgreementEvent.ClaimChanged(Long.parseLong(rest[1])));
+      case "claim" -> event(rest[0], new AgreementEvent.FencePriorityChanged(Long.parseLong(rest[1])));
       case "leave" -> some(rest).forEach(node -> node.event(new AgreementEvent.LeaveRequested()));
-      case "condemn" -> event(rest[0], new AgreementEvent.Condemned("a stop failed"));
+      case "condemn" -> event(rest[0], new AgreementEvent.OwnFenceRequired("a stop failed"));
       case "confirm" -> confirm(host(rest[0]), host(rest[1]));
-      case "alone" -> event(rest[0], new AgreementEvent.LeadAloneOrdered("root", "it is scrap"));
+      case "alone" -> event(rest[0], new AgreementEvent.QuorumForced("root", "it is scrap"));
       case "fencing" -> fencing(rest);
       case "disk" -> disk(host(rest[0]), rest[1]);
       case "snapshot" -> some(rest).forEach(Host::snapshot);

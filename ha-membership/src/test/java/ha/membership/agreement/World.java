@@ -233,7 +233,7 @@ final class World {
           Duration.ofNanos(wait),
           () -> {
             if (!cuts.contains(from.name + ">" + to)) {
-              target.event(new AgreementEvent.PeerSaid(from.name, incarnation, carried));
+              target.event(new AgreementEvent.PeerMessageReceived(from.name, incarnation, carried));
             }
           });
     }

@@ -169,7 +169,7 @@ public final class Placements {
   }
 
   /** Whether a move override on the resource or an ancestor causes this move. */
-  public boolean isOrdered(Resource r, Node from, Node to) {
+  public boolean isMovedByOverride(Resource r, Node from, Node to) {
     return Stream.iterate(r, Objects::nonNull, level -> level.parent)
         .anyMatch(level -> ordered(level, from) < 0 || ordered(level, to) > 0);
   }

@@ -52,7 +52,7 @@ final class Cores {
             machine.wall());
     if (world.has(Weakness.TAKEOVER_NEVER_EXPIRES)) {
       var sound = new TakeoverVolumes(machine.name(), core.controller(), library::definitions);
-      core.agreement().takeoverFrom(new EndlessTakeover(sound));
+      core.agreement().setTakeoverVolumes(new EndlessTakeover(sound));
     }
     return core;
   }

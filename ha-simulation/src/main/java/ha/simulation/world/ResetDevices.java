@@ -25,7 +25,7 @@ final class ResetDevices {
     this.first = daemon.life();
   }
 
-  void know(CoreEffect.WatchdogsKnown known) {
+  void know(CoreEffect.WatchdogsChanged known) {
     watched = known.nodes();
   }
 

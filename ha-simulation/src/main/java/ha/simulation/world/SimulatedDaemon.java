@@ -313,7 +313,7 @@ public final class SimulatedDaemon {
       case CoreEffect.OfAgreement(AgreementEffect.Send e) ->
           send(e.to(), said(e.life(), spoilt(e.message())));
       case CoreEffect.SendController e ->
-          send(e.to(), new CoreEvent.ControllerSaid(machine.name(), e.message()));
+          send(e.to(), new CoreEvent.MessageReceived(machine.name(), e.message()));
       case CoreEffect.ForwardCall e ->
           send(e.to(), new CoreEvent.CallForwarded(machine.name(), e.number(), e.call()));
       case CoreEffect.ForwardAnswer e ->
@@ -329,7 +329,7 @@ public final class SimulatedDaemon {
       case CoreEffect.TermBegan e -> executor.termBegan(e.term());
       case CoreEffect.RunAgent e -> executor.run(e);
       case CoreEffect.CancelRecurring e -> executor.cancelRecurring(e);
-      case CoreEffect.MayArrive e -> executor.mayArrive(e.resource());
+      case CoreEffect.ExpectMigration e -> executor.mayArrive(e.resource());
       case CoreEffect.CancelQueued ignored -> executor.cancelQueued();
       case CoreEffect.OfAgreement(AgreementEffect.ReadPower e) -> fences.read(e);
       case CoreEffect.OfAgreement(AgreementEffect.CheckPeerPower e) -> fences.checkPeer(e);
@@ -338,13 +338,13 @@ public final class SimulatedDaemon {
       case CoreEffect.AbortFence e -> fences.breakOff(e);
       case CoreEffect.AskNodes e -> {
         ApiReply reply = ApiReply.ok(e.what().answer().apply(List.of()));
-        later(Duration.ZERO, () -> step(new CoreEvent.FactsGathered(e.number(), reply)));
+        later(Duration.ZERO, () -> step(new CoreEvent.LocalCallAnswered(e.number(), reply)));
       }
       case CoreEffect.MonitorNow _ -> executor.monitorReplicaNow();
-      case CoreEffect.GatherFacts _, CoreEffect.AlertInput _, CoreEffect.NodeOff _ -> {}
+      case CoreEffect.AnswerLocally _, CoreEffect.AlertInput _, CoreEffect.NodeOff _ -> {}
       case CoreEffect.DefinitionsChanged e -> use(e.definitions());
       case CoreEffect.CheckFencing e -> fences.check(e);
-      case CoreEffect.WatchdogsKnown e -> fences.know(e);
+      case CoreEffect.WatchdogsChanged e -> fences.know(e);
       case CoreEffect.BlackBoxNote e -> machine.blackBox().write(e, life, machine.wall());
       case CoreEffect.WakeAt e -> wakeAt(e.moment());
       case CoreEffect.StopAllAndExit e -> {
@@ -390,7 +390,7 @@ public final class SimulatedDaemon {
 
   private CoreEvent said(Incarnation as, PeerMessage message) {
     reborn(as);
-    return new CoreEvent.ForAgreement(new AgreementEvent.PeerSaid(machine.name(), as, message));
+    return new CoreEvent.ForAgreement(new AgreementEvent.PeerMessageReceived(machine.name(), as, message));
   }
 
   private void reborn(Incarnation now) {
@@ -452,7 +452,7 @@ public final class SimulatedDaemon {
         delay,
         () -> {
           if (alarm == alarms) {
-            step(new CoreEvent.WokenUp());
+            step(new CoreEvent.RecheckDue());
           }
         });
   }
@@ -481,6 +481,6 @@ public final class SimulatedDaemon {
 
   /** Delivers the wake-up event immediately. */
   public void wake() {
-    deliver(new CoreEvent.WokenUp());
+    deliver(new CoreEvent.RecheckDue());
   }
 }

@@ -105,7 +105,7 @@ final class SimulatedEvacuation {
       daemon.later(INTERVAL, this::check);
       return;
     }
-    ApiView view = daemon.core().situation();
+    ApiView view = daemon.core().apiView();
     daemon
         .world()
         .tasks()

@@ -62,7 +62,7 @@ final class SimulatedFencing {
     checks.soon();
   }
 
-  void know(CoreEffect.WatchdogsKnown known) {
+  void know(CoreEffect.WatchdogsChanged known) {
     resets.know(known);
     checks.soon();
   }

@@ -73,16 +73,16 @@ final class BackupCredentialOptions {
   /** Asks for the credentials that {@code files} lacks. */
   static void complete(Context context, RepositoryAddress address, Map<String, String> files) {
     files.computeIfAbsent(
-        CredentialFile.PASSWORD.fileName(), _ -> hidden(context, "Password of the repository: "));
+        CredentialFile.PASSWORD.fileName(), _ -> promptForSecret(context, "Password of the repository: "));
     if (address.type() == RepositoryType.S3) {
       files.computeIfAbsent(
           CredentialFile.S3_KEY_ID.fileName(), _ -> context.ask("S3 access key ID: "));
       files.computeIfAbsent(
-          CredentialFile.S3_SECRET_KEY.fileName(), _ -> hidden(context, "S3 secret key: "));
+          CredentialFile.S3_SECRET_KEY.fileName(), _ -> promptForSecret(context, "S3 secret key: "));
     }
   }
 
-  static String hidden(Context context, String prompt) {
+  static String promptForSecret(Context context, String prompt) {
     return Optional.ofNullable(System.console())
         .filter(Console::isTerminal)
         .map(console -> Objects.requireNonNullElse(console.readPassword("%s", prompt), new char[0]))

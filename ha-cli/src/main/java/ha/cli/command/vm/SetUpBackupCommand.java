@@ -258,7 +258,7 @@ final class SetUpBackupCommand implements Callable<Integer> {
   private void confirmPassword(String warning, Map<String, String> files) {
     context.print(context.page().add(Line.WARNING, warning + "."));
     String copy =
-        BackupCredentialOptions.hidden(
+        BackupCredentialOptions.promptForSecret(
             context, "To create it, store the password, and enter it from your copy: ");
     if (!files.computeIfAbsent(CredentialFile.PASSWORD.fileName(), _ -> copy).equals(copy)) {
       throw new CommandFailure(

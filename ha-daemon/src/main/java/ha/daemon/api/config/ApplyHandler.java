@@ -62,7 +62,7 @@ public final class ApplyHandler {
     this.prepare = prepare;
   }
 
-  public CallResult take(ApplyRequest request, String author, ApiView s, Decider decider)
+  public CallResult handle(ApplyRequest request, String author, ApiView s, Decider decider)
       throws Refusal {
     if (s.leading().isEmpty()) {
       throw s.noLeader();
@@ -76,7 +76,7 @@ public final class ApplyHandler {
     }
     if (read.definitions().isPresent()) {
       Definitions next = read.definitions().get();
-      requireHarmless(s, request.yaml(), next);
+      requireSafe(s, request.yaml(), next);
       s.definitions().ifPresent(now -> findings.addAll(LinkChanges.needingRestart(now, next)));
       unencryptedMigration(s, next).ifPresent(findings::add);
     }
@@ -114,7 +114,7 @@ public final class ApplyHandler {
             vms.previews(),
             vms.omitted());
     if (request.dryRun() && answer.valid()) {
-      return asking(answer, read.definitions().orElseThrow(), omitted, vms, s, decider);
+      return withPrerequisites(answer, read.definitions().orElseThrow(), omitted, vms, s, decider);
     }
     if (!answer.valid() || diff.isEmpty()) {
       return CallResult.answered(answer);
@@ -176,7 +176,7 @@ public final class ApplyHandler {
               + read.error().map(Finding::message).orElse(""),
           Fix.hactl("config", "edit"));
     }
-    requireHarmless(s, yaml, read.definitions().get());
+    requireSafe(s, yaml, read.definitions().get());
     return entries(yaml, read.definitions().get(), author, reason, s);
   }
 
@@ -233,7 +233,7 @@ public final class ApplyHandler {
    * Queries the nodes for missing prerequisites. Only those that this change introduces are risks;
    * existing ones are just reported again.
    */
-  private static CallResult asking(
+  private static CallResult withPrerequisites(
       ApplyAnswer answer,
       Definitions next,
       List<Finding> omitted,
@@ -310,7 +310,7 @@ public final class ApplyHandler {
   }
 
   /** Refuses a configuration that is valid in itself but unsafe for the running cluster. */
-  private static void requireHarmless(ApiView s, String yaml, Definitions next) throws Refusal {
+  private static void requireSafe(ApiView s, String yaml, Definitions next) throws Refusal {
     requireReadable(s, yaml, next);
     if (s.definitions().isEmpty()) {
       return;

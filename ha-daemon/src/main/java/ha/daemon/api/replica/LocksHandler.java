@@ -56,7 +56,7 @@ final class LocksHandler {
   }
 
   CallResult take(NodeName peer) {
-    NodeName node = call.askedAt();
+    NodeName node = call.receivedBy();
 
     return switch (situation.standing(peer)) {
       case FENCED -> known(Word.OFF, peer + " is off");

@@ -51,16 +51,16 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
   private static final Duration ROLE_CHANGE = Duration.ofMinutes(2);
 
   /** Handles a request from DRBD, or from the lock manager if the request names no device. */
-  public CallResult take(FencePeerRequest request) throws Refusal {
+  public CallResult handle(FencePeerRequest request) throws Refusal {
     if (request.device().isPresent()) {
-      return take(request.device().get(), request);
+      return handle(request.device().get(), request);
     }
     requireOther(request.peer(), "corosync.conf");
     return new LocksHandler(situation, definitions, call).take(request.peer());
   }
 
   private void requireOther(NodeName peer, String namedIn) throws Refusal {
-    if (!definitions.nodes().containsKey(peer) || peer.equals(call.askedAt())) {
+    if (!definitions.nodes().containsKey(peer) || peer.equals(call.receivedBy())) {
       throw new Refusal(
           RequestError.FENCE_PEER_UNKNOWN,
           peer + " is not a peer of this node in the cluster",
@@ -72,7 +72,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     }
   }
 
-  private CallResult take(String device, FencePeerRequest request) throws Refusal {
+  private CallResult handle(String device, FencePeerRequest request) throws Refusal {
     List<Primitive> found =
         definitions.primitives().stream()
             .filter(p -> device(p).equals(Optional.of(device)))
@@ -94,7 +94,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     }
     if (isOutsider(resource, request.peer())) {
       // The peer is never promoted, so writing can continue without an outdated mark.
-      requireFitToGoOn(resource, call.askedAt());
+      requireFitToGoOn(resource, call.receivedBy());
       String text = "this cluster does not promote any resource on " + request.peer();
       return CallResult.answered(new FencePeerAnswer(Word.OUTDATED, epoch(), text));
     }
@@ -115,9 +115,9 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     if (known != null) {
       return known.kind() == NodeDefinition.Kind.WITNESS;
     }
-    Set<String> peers = OutdatedReplicas.peers(situation, resource, call.askedAt());
+    Set<String> peers = OutdatedReplicas.peers(situation, resource, call.receivedBy());
     return definitions.nodes().values().stream()
-        .filter(n -> n.kind() != NodeDefinition.Kind.WITNESS && !n.name().equals(call.askedAt()))
+        .filter(n -> n.kind() != NodeDefinition.Kind.WITNESS && !n.name().equals(call.receivedBy()))
         .allMatch(n ->
             !host(n.name()).equals(host(peer))
                 && (peers.contains(n.name().value()) || isIdle(resource, n.name(), peers)));
@@ -170,9 +170,9 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
 
   /** A node may always mark its own replica. Only an unmarked replica may mark another one. */
   private CallResult mark(ResourceId resource, NodeName node, OutdatedCause cause) throws Refusal {
-    if (!node.equals(call.askedAt())) {
+    if (!node.equals(call.receivedBy())) {
       requireOther(node, "drbd.conf");
-      requireFitToGoOn(resource, call.askedAt());
+      requireFitToGoOn(resource, call.receivedBy());
     }
     // Both disconnected replicas may be Primary. Only the fence-peer handler may choose between
     // them, so refuse to mark a replica that may be promoted.
@@ -192,7 +192,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
 
   private String reason(NodeName node, OutdatedCause cause) {
     return switch (cause) {
-      case DISCONNECTED -> "DRBD on " + call.askedAt() + " lost the connection to " + node;
+      case DISCONNECTED -> "DRBD on " + call.receivedBy() + " lost the connection to " + node;
       case DISK_NOT_CURRENT -> "the disk on " + node + " has failed or is being resynchronized";
       case WRITES_LOST ->
           "the only complete disk, on " + node + ", failed during a resynchronization";
@@ -201,7 +201,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
   }
 
   private CallResult declare(ResourceId resource, FencePeerRequest request) throws Refusal {
-    NodeName node = call.askedAt();
+    NodeName node = call.receivedBy();
     NodeName peer = request.peer();
     requireFitToGoOn(resource, node);
     if (isUnseen(resource, peer)) {

@@ -39,7 +39,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
           TakeoverProblems.TakeoverExpired.class,
           TakeoverProblems.ContinuingAlone.class);
 
-  public CallResult take(Order order) throws Refusal {
+  public CallResult handle(Order order) throws Refusal {
     return switch (order) {
       case Order.FenceConfirmOrder o -> confirm(o);
       case Order.LeadAloneOrder o -> leadAlone(o);

@@ -57,7 +57,7 @@ record MigrationCancellation(ApiView situation, Primitive vm, String author) {
   /** An aborted migration is a failed one, which by default restarts the VM. */
   private void requireStay() throws Refusal {
     OperationKey migration = new OperationKey(vm.id(), "migrate_to", Duration.ZERO);
-    if (!FailureRules.reaction(vm, migration, situation.whileLeading(), situation.at())
+    if (!FailureRules.reaction(vm, migration, situation.requireLeader(), situation.at())
         .equals(Optional.of("stay"))) {
       throw new Refusal(
           RequestError.MIGRATION_NOT_CANCELABLE,

@@ -53,7 +53,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     return new ToCommit(entries, false, (cursor, _) -> new OrderAccepted(cursor, text));
   }
 
-  public ToCommit take(Order order) throws Refusal {
+  public ToCommit handle(Order order) throws Refusal {
     ToCommit accepted = accept(order);
     for (LedgerEntry entry : accepted.entries()) {
       if (entry instanceof LedgerEntry.OverrideSet set) {

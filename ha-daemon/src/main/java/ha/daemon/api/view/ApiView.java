@@ -120,7 +120,7 @@ public record ApiView(
   }
 
   /** The active configuration. Refuses the request unless this node is the leader. */
-  public Definitions whileLeading() throws Refusal {
+  public Definitions requireLeader() throws Refusal {
     return definitions.filter(_ -> leading.isPresent()).orElseThrow(this::noLeader);
   }
 

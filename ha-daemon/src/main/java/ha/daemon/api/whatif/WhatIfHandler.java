@@ -63,7 +63,7 @@ public final class WhatIfHandler {
 
   public static WhatIfAnswer answer(WhatIfRequest request, ApiView s, Decider decider)
       throws Refusal {
-    Definitions definitions = s.whileLeading();
+    Definitions definitions = s.requireLeader();
     if (request.lost().isEmpty()) {
       throw Refusal.invalid("the field 'lost' is empty", "send {\"lost\": [\"NODE\"]}");
     }

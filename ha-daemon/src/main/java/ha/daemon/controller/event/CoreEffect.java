@@ -57,7 +57,7 @@ public sealed interface CoreEffect {
   record CancelQueued() implements OfController {}
 
   /** A live migration may activate the resource on this node without a local operation. */
-  record MayArrive(ResourceId resource) implements OfController {}
+  record ExpectMigration(ResourceId resource) implements OfController {}
 
   /**
    * Powers a node off, on, or off and on; {@link CoreEvent.FenceProgressed} follows. During {@code
@@ -117,7 +117,7 @@ public sealed interface CoreEffect {
   /** A new configuration is active. Links, devices and timeouts may have changed. */
   record DefinitionsChanged(Definitions definitions) implements OfController {}
 
-  /** Schedules {@link CoreEvent.WokenUp}. Replaces a pending wake-up with a later time. */
+  /** Schedules {@link CoreEvent.RecheckDue}. Replaces a pending wake-up with a later time. */
   record WakeAt(Instant moment) implements OfController {}
 
   /** These resources could not be stopped and may outlive the daemon, so the exit is a failure. */
@@ -171,17 +171,17 @@ public sealed interface CoreEffect {
   /** The reply to a local API call. */
   record Answer(long number, ApiReply reply) implements CoreEffect {}
 
-  /** Collects node-local information; {@link CoreEvent.FactsGathered} follows. */
-  sealed interface FactsRequest extends CoreEffect {
+  /** Collects node-local information; {@link CoreEvent.LocalCallAnswered} follows. */
+  sealed interface BlockingCall extends CoreEffect {
     /** The number of the API call. */
     long number();
   }
 
   /** Collects information about this node. */
-  record GatherFacts(long number, ApiCall call) implements FactsRequest {}
+  record AnswerLocally(long number, ApiCall call) implements BlockingCall {}
 
   /** Queries nodes for missing prerequisites. */
-  record AskNodes(long number, CallResult.NeedsNodeQuery what) implements FactsRequest {}
+  record AskNodes(long number, CallResult.NeedsNodeQuery what) implements BlockingCall {}
 
   /**
    * Slow work without side effects. It runs sequentially on its lane's thread, and the returned
@@ -193,7 +193,7 @@ public sealed interface CoreEffect {
   record TermBegan(Term term, boolean leads) implements CoreEffect {}
 
   /** The nodes recorded as protected by a watchdog. Replaces the previous set. */
-  record WatchdogsKnown(SortedMap<NodeName, WatchdogInfo> nodes) implements CoreEffect {}
+  record WatchdogsChanged(SortedMap<NodeName, WatchdogInfo> nodes) implements CoreEffect {}
 
   /** An incarnation, and the maximum time from the loss of its lease to its watchdog reset. */
   record WatchdogInfo(Incarnation incarnation, Duration resetWithin) {}

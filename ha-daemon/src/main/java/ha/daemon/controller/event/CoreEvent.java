@@ -50,7 +50,7 @@ public sealed interface CoreEvent {
   sealed interface ForController extends CoreEvent, ControllerEvent {}
 
   /** A message from a local or remote controller. */
-  record ControllerSaid(NodeName from, ControllerMessage message) implements ForController {}
+  record MessageReceived(NodeName from, ControllerMessage message) implements ForController {}
 
   /**
    * An operation requested with {@link CoreEffect.RunAgent} ended, or a recurring one's result
@@ -94,7 +94,7 @@ public sealed interface CoreEvent {
   record FenceProgressed(long request, FenceProgress progress) implements ForController {}
 
   /** The time requested with {@link CoreEffect.WakeAt} has come. */
-  record WokenUp() implements ForController {}
+  record RecheckDue() implements ForController {}
 
   /** Log entries that the evacuation check has derived from the cluster state {@code basis}. */
   record EvacuationDecided(ClusterRecord basis, List<LedgerEntry> entries)
@@ -123,7 +123,7 @@ public sealed interface CoreEvent {
   record Called(long number, ApiCall call) implements CoreEvent {}
 
   /** The result of evaluating a call on another thread. */
-  record CallConsidered(long number, CallResult what) implements CoreEvent {}
+  record CallEvaluated(long number, CallResult what) implements CoreEvent {}
 
   /** A call forwarded to this node because it is the leader or the subject of the call. */
   record CallForwarded(NodeName from, long number, ApiCall call) implements CoreEvent {}
@@ -131,19 +131,19 @@ public sealed interface CoreEvent {
   /** The reply to a forwarded call. */
   record CallAnswered(NodeName from, long number, ApiReply reply) implements CoreEvent {}
 
-  /** The result of {@link CoreEffect.FactsRequest}. */
-  record FactsGathered(long number, ApiReply reply) implements CoreEvent {}
+  /** The result of {@link CoreEffect.BlockingCall}. */
+  record LocalCallAnswered(long number, ApiReply reply) implements CoreEvent {}
 
   /** The state of the links, for the status. */
-  record LinksSeen(SortedMap<NodeName, List<LinkStatus>> links) implements CoreEvent {
-    public LinksSeen {
+  record LinkStatesChanged(SortedMap<NodeName, List<LinkStatus>> links) implements CoreEvent {
+    public LinkStatesChanged {
       links = FixedMap.copyOf(links);
     }
   }
 
   /** Whether this is a peer's heartbeat, which may be delayed while the agreement is idle. */
   default boolean isBeat() {
-    return this instanceof ForAgreement(AgreementEvent.PeerSaid said)
+    return this instanceof ForAgreement(AgreementEvent.PeerMessageReceived said)
         && said.message() instanceof PeerMessage.Beat;
   }
 }

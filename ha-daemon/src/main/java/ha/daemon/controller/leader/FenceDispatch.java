@@ -129,7 +129,7 @@ record FenceDispatch(
     if (members.size() == 1) {
       step.log("this node will not be fenced, because no other member could power it on again");
     } else {
-      step.add(new ControllerEffect.ForAgreement(new AgreementEvent.Condemned(reason)));
+      step.add(new ControllerEffect.ForAgreement(new AgreementEvent.OwnFenceRequired(reason)));
     }
     return true;
   }

@@ -171,7 +171,7 @@ public final class Leadership {
         && nothingInFlight(prepared()::leavesStopped);
   }
 
-  public Optional<SortedSet<ResourceId>> busy() {
+  public Optional<SortedSet<ResourceId>> busyResources() {
     return isPlanCurrent() ? execution.busy() : Optional.empty();
   }
 
@@ -313,7 +313,7 @@ public final class Leadership {
             + ResultText.describe(result));
     boolean asPlanned = execution.ended(from, result, commanded);
     dirty |= !asPlanned;
-    if (!asPlanned && view.isDefined()) {
+    if (!asPlanned && view.isConfigured()) {
       Optional<Integer> streak =
           limitsCrashLoops
               ? CrashLoops.streak(result, before, from, view, step.wall())
@@ -337,7 +337,7 @@ public final class Leadership {
       for (ResourceId failed : member.history().failed()) {
         if (cleared.concerns(failed, node)
             && !member.isBusyWith(failed)
-            && !FailureRules.owesStop(failed, member.history(), view, step.wall())) {
+            && !FailureRules.needsStop(failed, member.history(), view, step.wall())) {
           member.forget(failed, step);
         }
       }
@@ -380,7 +380,7 @@ public final class Leadership {
       replanLimit.over();
       begin(view, step);
     }
-    boolean wanted = dirty && view.isDefined() && hold.isOver(view, members.keySet(), step);
+    boolean wanted = dirty && view.isConfigured() && hold.isOver(view, members.keySet(), step);
     if (wanted) {
       replanLimit.wanted(step.mono());
     }

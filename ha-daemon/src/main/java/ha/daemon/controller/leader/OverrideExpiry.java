@@ -41,7 +41,7 @@ public final class OverrideExpiry {
   public void update(
       Leadership leadership, ControllerView view, PendingPlans pendingPlans, Step step) {
     if (pendingPlans.isWaiting(this)
-        || !view.isDefined()
+        || !view.isConfigured()
         || !step.mayAct()
         || !leadership.entries().isEmpty()) {
       return;

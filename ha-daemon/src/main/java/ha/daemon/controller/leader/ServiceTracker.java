@@ -115,14 +115,14 @@ final class ServiceTracker {
 
   /** The new result may hide what happened to the service while there was no leader. */
   void beforeResult(ResourceId instance, ControllerView view, Step step) {
-    if (enabled && view.isDefined() && (checkAgain || unchecked.hasNext())) {
+    if (enabled && view.isConfigured() && (checkAgain || unchecked.hasNext())) {
       observe(new ResourceId(instance.base()), Optional.empty(), view, step);
     }
   }
 
   void operationEnded(
       OperationRecord result, Optional<InFlight> commanded, ControllerView view, Step step) {
-    if (!enabled || !view.isDefined()) {
+    if (!enabled || !view.isConfigured()) {
       return;
     }
     // The leader's clock is used, so that an outage does not depend on the clocks of two members.
@@ -143,7 +143,7 @@ final class ServiceTracker {
   }
 
   void tick(ControllerView view, Step step) {
-    if (!enabled || !view.isDefined()) {
+    if (!enabled || !view.isConfigured()) {
       return;
     }
     if (checkAgain && !unchecked.hasNext()) {

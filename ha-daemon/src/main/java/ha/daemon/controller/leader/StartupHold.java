@@ -26,7 +26,7 @@ public final class StartupHold {
     this.booted = booted;
   }
 
-  public void saw(Collection<NodeName> members) {
+  public void markSeen(Collection<NodeName> members) {
     seen.addAll(members);
   }
 

@@ -17,7 +17,7 @@ import java.util.List;
 public final class EarlyMessages {
   private static final int KEPT = 500;
 
-  private final List<CoreEvent.ControllerSaid> kept = new ArrayList<>();
+  private final List<CoreEvent.MessageReceived> kept = new ArrayList<>();
   private Term term = Term.NONE;
 
   public void keep(NodeName from, ControllerMessage message) {
@@ -26,16 +26,16 @@ public final class EarlyMessages {
       term = message.term();
     }
     if (message.term().equals(term) && kept.size() < KEPT) {
-      kept.add(new CoreEvent.ControllerSaid(from, message));
+      kept.add(new CoreEvent.MessageReceived(from, message));
     }
   }
 
   /** Returns the buffered messages of the new term in order, and discards older ones. */
-  public List<CoreEvent.ControllerSaid> begun(Term begun) {
+  public List<CoreEvent.MessageReceived> takeFor(Term begun) {
     if (term.newerThan(begun)) {
       return List.of();
     }
-    List<CoreEvent.ControllerSaid> said = term.equals(begun) ? List.copyOf(kept) : List.of();
+    List<CoreEvent.MessageReceived> said = term.equals(begun) ? List.copyOf(kept) : List.of();
     kept.clear();
     return said;
   }

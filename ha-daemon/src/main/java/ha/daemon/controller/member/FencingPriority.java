@@ -27,6 +27,6 @@ public final class FencingPriority {
       return Optional.empty();
     }
     said = sum;
-    return Optional.of(new ControllerEffect.ForAgreement(new AgreementEvent.ClaimChanged(sum)));
+    return Optional.of(new ControllerEffect.ForAgreement(new AgreementEvent.FencePriorityChanged(sum)));
   }
 }

@@ -249,7 +249,7 @@ public final class LocalNode {
         case ControllerMessage.ExpectArrival o -> {
           forget(o.resource(), step);
           arrivals.expect(o.arrival());
-          step.add(new CoreEffect.MayArrive(o.resource()));
+          step.add(new CoreEffect.ExpectMigration(o.resource()));
         }
       }
     }
@@ -298,7 +298,7 @@ public final class LocalNode {
         new CoreEffect.RunAgent(new OperationRequest(operationId, term, action, withoutLeader)));
   }
 
-  public void ended(CoreEvent.OperationEnded event, Step step) {
+  public void operationEnded(CoreEvent.OperationEnded event, Step step) {
     // Only the first result of a recurring operation answers its command.
     Optional<String> answered = event.operationId().filter(id -> inFlight.remove(id) != null);
     if (answered.isEmpty()
@@ -315,29 +315,29 @@ public final class LocalNode {
     changed(new Change.OperationEnded(++version, answered, result), step);
   }
 
-  public void remarked(OperationNote remark, Step step) {
+  public void reportRemark(OperationNote remark, Step step) {
     changed(new Change.Remarked(++version, remark), step);
   }
 
   /** Warns about possible fencing while an administrator still has time to react. */
-  public void forced(ResourceId resource, String why, Step step) {
+  public void reportForcedStop(ResourceId resource, String why, Step step) {
     List<String> others =
         active().stream().filter(other -> !other.equals(resource)).map(ResourceId::value).toList();
     String text =
         why
             + "; the stop is now forced. If that fails too, the node may be fenced"
             + (others.isEmpty() ? "" : ", which interrupts " + ResultText.few(others, ", "));
-    remarked(new OperationNote.Unusual(resource, "stop", text), step);
+    reportRemark(new OperationNote.Unusual(resource, "stop", text), step);
   }
 
-  public void attribute(CoreEvent.AttributeSet set, Step step) {
+  public void setAttribute(CoreEvent.AttributeSet set, Step step) {
     if (attributes.differs(set.attribute(), set.value())) {
       attributes.set(set.attribute(), set.value(), ++version);
       changed(new Change.AttributeSet(version, set.attribute(), set.value()), step);
       if (set.attribute().startsWith(Replica.PREFIX)) {
         WriteFreeze.update(self, set.attribute(), attributes.all(), step.wall())
             .map(e -> new CoreEvent.AttributeSet(e.getKey(), Optional.of(e.getValue())))
-            .ifPresent(freeze -> attribute(freeze, step));
+            .ifPresent(freeze -> setAttribute(freeze, step));
       }
     }
   }
@@ -346,7 +346,7 @@ public final class LocalNode {
    * Handles a committed attribute of this node. Ignores values for earlier incarnations, which are
    * replayed at startup.
    */
-  public void recorded(Incarnation origin, String attribute, Optional<String> value) {
+  public void attributeCommitted(Incarnation origin, String attribute, Optional<String> value) {
     if (origin.equals(incarnation)) {
       attributes.recorded(attribute, value);
     }

@@ -49,7 +49,7 @@ public final class LocalShutdown {
 
   /** A witness keeps running: it may be at another site, and runs no resources. */
   public void start(ShutdownRequest request, ControllerView view, Step step) {
-    if (view.defined().filter(d -> d.witnesses().contains(self)).isPresent()) {
+    if (view.configuration().filter(d -> d.witnesses().contains(self)).isPresent()) {
       return;
     }
     guestDeadline = earlier(guestDeadline, step.mono().plus(request.guestTimeout()));

@@ -58,7 +58,7 @@ public final class RestartWithoutLeader {
     this.local = local;
   }
 
-  public void consider(ControllerView view, PendingPlans pendingPlans, Step step) {
+  public void advance(ControllerView view, PendingPlans pendingPlans, Step step) {
     resumeMonitors(view, step);
     long version = local.version();
     if (step.now().ownVolumes().isEmpty()

@@ -79,11 +79,11 @@ public final class StopWithoutLeader {
   }
 
   /** The resources that prevent this node from leaving while it has no leader. */
-  public SortedSet<ResourceId> keeps(LocalNode local) {
+  public SortedSet<ResourceId> keptResources(LocalNode local) {
     return left ? Collections.emptySortedSet() : local.activeOrExpected();
   }
 
-  public void consider(
+  public void advance(
       LocalNode local, ControllerView view, NodeName self, PendingPlans pendingPlans, Step step) {
     boolean wanted =
         leavesNow(local, step)
@@ -94,7 +94,7 @@ public final class StopWithoutLeader {
     if (!wanted || left || !local.isIdle() || step.mono().before(nextLook)) {
       return;
     }
-    if (!view.isDefined()) {
+    if (!view.isConfigured()) {
       nothingToDo(local, step);
     } else if (!pendingPlans.isWaiting(this)) {
       long known = local.version();
@@ -119,7 +119,7 @@ public final class StopWithoutLeader {
 
   private void nothingToDo(LocalNode local, Step step) {
     nextLook = step.mono().plus(PAUSE);
-    if (keeps(local).isEmpty() && leavesNow(local, step)) {
+    if (keptResources(local).isEmpty() && leavesNow(local, step)) {
       left = true;
       step.log("no resource runs here, and this node has no quorum, so the daemon is exiting");
       step.add(new ControllerEffect.Leave());
@@ -128,7 +128,7 @@ public final class StopWithoutLeader {
 
   /** Whether an election or a fence would have ended by now. */
   public boolean isOverdue(ControllerView view, MonoTime now) {
-    if (since.isEmpty() || !view.isDefined()) {
+    if (since.isEmpty() || !view.isConfigured()) {
       return false;
     }
     Duration grace =

@@ -29,7 +29,7 @@ public final class UncleanExit {
    * @param stuck active or incoming resources that will not stop unless an operation is in flight
    * @param ledByOthers whether there is a leader and at least one other member
    */
-  public void consider(
+  public void exitIfStuck(
       LocalNode local, SortedSet<ResourceId> stuck, boolean ledByOthers, Step step) {
     if (over || !local.isIdle() || stuck.isEmpty()) {
       since = Optional.empty();

@@ -7,11 +7,11 @@ import java.util.Optional;
 /** The cluster state and its parsed active configuration. */
 public record ControllerView(
     ClusterRecord record, Optional<IndexedDefinitions> indexed, FormerConfigurations former) {
-  public boolean isDefined() {
+  public boolean isConfigured() {
     return indexed.isPresent();
   }
 
-  public Optional<Definitions> defined() {
+  public Optional<Definitions> configuration() {
     return indexed.map(IndexedDefinitions::definitions);
   }
 

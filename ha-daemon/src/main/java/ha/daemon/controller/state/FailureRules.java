@@ -117,7 +117,7 @@ public final class FailureRules {
    * Whether an interrupted operation still waits for its stop. A cleanup must not replace that stop
    * with a probe (safety rule S6), unless {@code on-fail: block} leaves the resource to a person.
    */
-  public static boolean owesStop(
+  public static boolean needsStop(
       ResourceId resource, NodeHistory history, ControllerView view, Instant at) {
     List<OperationRecord> results = history.latest(resource);
     return !results.isEmpty()

@@ -138,7 +138,7 @@ public final class AgentAdapter implements AutoCloseable {
                 new Attributes(loop),
                 config.directory(),
                 ExecutorSettings.USUAL_LIMIT,
-                request -> request.withoutLeader() || core.permits(request.term()),
+                request -> request.withoutLeader() || core.hasLease(request.term()),
                 startParameters::parametersOf,
                 this::told),
             request -> journal.beginning(request.action()));
@@ -153,7 +153,7 @@ public final class AgentAdapter implements AutoCloseable {
   }
 
   /** Follows a new configuration. Returns immediately. */
-  public void use(Definitions definitions) {
+  public void configure(Definitions definitions) {
     newest.set(Optional.of(definitions));
     validating.execute(() -> {
       synchronized (newest) {
@@ -185,7 +185,7 @@ public final class AgentAdapter implements AutoCloseable {
   }
 
   /** A decider that predicts the attributes that agents set after a start. */
-  public Decider lookAhead() {
+  public Decider previewDecider() {
     return new ForecastingDecider(
         (definitions, snapshot, at) ->
             new LookAhead(definitions, at, goodStarts::attributes).plan(snapshot),
@@ -193,17 +193,17 @@ public final class AgentAdapter implements AutoCloseable {
   }
 
   /** The missing prerequisites that this node's agents find within a short timeout. */
-  public List<Lack> lacks(NodeNeeds needs) {
+  public List<Lack> missingPrerequisites(NodeNeeds needs) {
     return prerequisites.preview(needs, validations());
   }
 
   /** Queues a call to the executor. Calls run in order. */
-  public void tell(Consumer<Executor> what) {
+  public void withExecutor(Consumer<Executor> what) {
     requests.execute(() -> what.accept(executor));
   }
 
   /** A live migration may activate the resource on this node. */
-  public void mayArrive(ResourceId resource) {
+  public void expectMigration(ResourceId resource) {
     requests.execute(() -> {
       arrivals.expect(resource);
       executor.inherit(List.of(resource));
@@ -258,7 +258,7 @@ public final class AgentAdapter implements AutoCloseable {
   /** In a cluster shutdown, all guests must get the request to shut down immediately. */
   public void shuttingDown(MonoTime deadline) {
     guestDeadline = Optional.of(deadline);
-    tell(Executor::removeLimit);
+    withExecutor(Executor::removeLimit);
   }
 
   public void cancelQueued() {

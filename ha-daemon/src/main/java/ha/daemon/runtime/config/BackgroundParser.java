@@ -77,7 +77,7 @@ public final class BackgroundParser implements AutoCloseable {
   /** The parsing that must happen before the core receives the event. */
   private static Optional<Runnable> reading(CoreEvent event) {
     PeerMessage message =
-        event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid said)
+        event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerMessageReceived said)
             ? said.message()
             : null;
     return switch (message) {

@@ -190,15 +190,15 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     return devices.power(node);
   }
 
-  /** Keeps the evidence about devices across restarts. Call this before the first {@link #use}. */
+  /** Keeps the evidence about devices across restarts. Call this before the first {@link #configure}. */
   public void persistIn(Path stateDirectory, BlackBox blackBox) {
     identities.store().open(stateDirectory.resolve("fence-evidence"));
-    blackBox.formerEnd().ifPresent(identities::after);
+    blackBox.lastExit().ifPresent(identities::after);
     guard.recordIn(blackBox);
   }
 
   /** Called by the loop's thread with each tick. */
-  public void loopIsAlive(NodeCore core, MonoTime now) {
+  public void onTick(NodeCore core, MonoTime now) {
     observe(() -> MemberRole.of(core, now), () -> heard(core), now);
   }
 
@@ -231,7 +231,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   }
 
   /** Updates the set of nodes whose watchdogs can be relied on. */
-  public void know(CoreEffect.WatchdogsKnown known) {
+  public void updateWatchdogs(CoreEffect.WatchdogsChanged known) {
     watched = known.nodes();
     rounds.soon();
   }
@@ -256,7 +256,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     return swaps;
   }
 
-  public FenceCheckRounds rounds() {
+  public FenceCheckRounds deviceChecks() {
     return rounds;
   }
 
@@ -284,7 +284,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   }
 
   /** Rebuilds the devices for a configuration. */
-  public void use(Definitions definitions) {
+  public void configure(Definitions definitions) {
     DeviceFactories factories = factories(definitions);
     Map<DeviceId, FenceDevice> built = new TreeMap<>();
     Map<DeviceId, String> broken = new TreeMap<>();
@@ -418,11 +418,11 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   }
 
   /** The links are open: see {@link PowerReadings#PowerReadings}. */
-  public void hearBy(Predicate<NodeName> links) {
+  public void setPeerProbe(Predicate<NodeName> links) {
     speaks = links;
   }
 
-  public void read(AgreementEffect.ReadPower asked) {
+  public void readPower(AgreementEffect.ReadPower asked) {
     Target target = new Target(asked.node(), asked.incarnation());
     Devices present = devices;
     Thread.ofVirtual()
@@ -459,7 +459,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     }
   }
 
-  public void breakOff(CoreEffect.AbortFence order) {
+  public void abort(CoreEffect.AbortFence order) {
     FenceHandle handle = handles.get(order.request());
     if (handle != null) {
       handle.abort(order.why());

@@ -72,12 +72,12 @@ public final class ServiceNotifier {
    * Keeps systemd from killing the daemon during a pause that the cluster tolerates. The factor of
    * two covers the time between the last keep-alive message and the start of the pause.
    */
-  public void tolerate(ClusterSettings cluster) {
+  public void adjustWatchdog(ClusterSettings cluster) {
     minimumTimeout = cluster.range().most().multipliedBy(2);
   }
 
   /** Sends a keepalive if the systemd watchdog is enabled and one is due. */
-  public void loopIsAlive(MonoTime now) {
+  public void pingWatchdog(MonoTime now) {
     if (timeout.isPresent() && nextSign.filter(now::before).isEmpty()) {
       nextSign = Optional.of(now.plus(timeout.get().dividedBy(SIGNS)));
       // The timeout is repeated in each message, because a message can be lost.

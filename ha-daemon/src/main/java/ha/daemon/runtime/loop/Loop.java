@@ -112,8 +112,8 @@ public final class Loop implements ViewSource {
   /** Queues an event from any thread. Peer messages are dropped under overload. */
   public void post(CoreEvent event) {
     boolean repeated =
-        event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid _)
-            || event instanceof CoreEvent.ControllerSaid;
+        event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerMessageReceived _)
+            || event instanceof CoreEvent.MessageReceived;
     if (calm && event.isBeat() && waitingBeats.incrementAndGet() < MAX_DEFERRED_HEARTBEATS) {
       unhurried.add(new Arrival(event, now()));
       if (!calm) {
@@ -130,7 +130,7 @@ public final class Loop implements ViewSource {
   private static boolean isOfCall(CoreEvent event) {
     return event instanceof CoreEvent.Called
         || event instanceof CoreEvent.CallForwarded
-        || event instanceof CoreEvent.CallConsidered
+        || event instanceof CoreEvent.CallEvaluated
         || event instanceof CoreEvent.CallAnswered;
   }
 
@@ -140,7 +140,7 @@ public final class Loop implements ViewSource {
   }
 
   /** From any thread: whether this node holds its lease for {@code wanted} at this very moment. */
-  public boolean permits(Term wanted) {
+  public boolean hasLease(Term wanted) {
     return mayAct && wanted.equals(term) && nanos.getAsLong() - leaseUntilNanos < 0;
   }
 
@@ -261,7 +261,7 @@ public final class Loop implements ViewSource {
     event.ifPresent(e -> step(core, e, now()));
     BlockingQueue<ApiView> viewer = viewers.poll();
     if (viewer != null) {
-      viewer.add(core.situation());
+      viewer.add(core.apiView());
     }
   }
 

@@ -33,7 +33,7 @@ public final class WorkerThreads implements AutoCloseable {
     }
   }
 
-  public void work(CoreEffect.RunOnWorker effect) {
+  public void submit(CoreEffect.RunOnWorker effect) {
     Objects.requireNonNull(threads.get(effect.lane()))
         .execute(() -> loop.accept(effect.work().get()));
   }

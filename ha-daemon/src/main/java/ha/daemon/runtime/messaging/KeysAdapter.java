@@ -61,7 +61,7 @@ public final class KeysAdapter implements NodeKeys.Heard {
   }
 
   /** Call this once per second, on a thread that may block on the disk. */
-  public void look() {
+  public void checkKeys() {
     keys.look();
     KnownKeys known = keys.known();
     for (NodeName peer : toTell()) {
@@ -97,7 +97,7 @@ public final class KeysAdapter implements NodeKeys.Heard {
     return some;
   }
 
-  static OtherKey inWordsOfApi(KeyMismatch trouble) {
+  static OtherKey toApi(KeyMismatch trouble) {
     return switch (trouble) {
       case KeyMismatch.Refused r ->
           new OtherKey(

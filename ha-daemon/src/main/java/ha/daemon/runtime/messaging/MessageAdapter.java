@@ -114,7 +114,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     open.countDown();
   }
 
-  public void beat(AgreementEffect.Beat beat) {
+  public void sendHeartbeat(AgreementEffect.Beat beat) {
     beat.message().build().ifPresent(own -> keys.keys().format(own.needs()));
     links.beat(
         node -> beat.isFor(node) && readingCompact.contains(node),
@@ -199,7 +199,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   }
 
   /** Reports the state of the links to the core. */
-  public void look() {
+  public void checkLinks() {
     if (open.getCount() > 0) {
       return;
     }
@@ -208,9 +208,9 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     SortedMap<NodeName, NodeName> duplicates = links.duplicates();
     for (LinkStatus link : links.status()) {
       Optional<OtherKey> key =
-          Optional.ofNullable(ofKeys.get(link.peer())).map(KeysAdapter::inWordsOfApi);
+          Optional.ofNullable(ofKeys.get(link.peer())).map(KeysAdapter::toApi);
       seen.computeIfAbsent(link.peer(), p -> new ArrayList<>())
-          .add(inWordsOfApi(link, key, Optional.ofNullable(duplicates.get(link.peer()))));
+          .add(toApi(link, key, Optional.ofNullable(duplicates.get(link.peer()))));
     }
     tell(seen);
   }
@@ -218,12 +218,12 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   private synchronized void tell(SortedMap<NodeName, List<NodeStatus.LinkStatus>> seen) {
     if (!seen.equals(told)) {
       told = seen;
-      tellTroubles(new LinkDiagnosis(seen));
-      loop.accept(new CoreEvent.LinksSeen(seen));
+      logProblems(new LinkDiagnosis(seen));
+      loop.accept(new CoreEvent.LinkStatesChanged(seen));
     }
   }
 
-  private static NodeStatus.LinkStatus inWordsOfApi(
+  private static NodeStatus.LinkStatus toApi(
       LinkStatus link, Optional<OtherKey> key, Optional<NodeName> duplicate) {
     Optional<OneWay> oneWay =
         switch (link.way()) {
@@ -246,7 +246,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   }
 
   /** Logs each degraded link once, and again when it is no longer degraded. */
-  private void tellTroubles(LinkDiagnosis diagnosis) {
+  private void logProblems(LinkDiagnosis diagnosis) {
     SortedMap<String, String> now = diagnosis.troubles();
     now.forEach((link, trouble) -> {
       if (!troubles.containsKey(link)) {
@@ -261,7 +261,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   }
 
   @Override
-  public void beat(NodeName from, Incarnation incarnation, byte[] payload) {
+  public void sendHeartbeat(NodeName from, Incarnation incarnation, byte[] payload) {
     keys.heard(from, incarnation);
     arrived(from, payload).ifPresent(loop);
   }
@@ -316,8 +316,8 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   public static CoreEvent event(NodeName from, DaemonMessage frame) {
     return switch (frame) {
       case DaemonMessage.Peer f ->
-          new CoreEvent.ForAgreement(new AgreementEvent.PeerSaid(from, f.life(), f.message()));
-      case DaemonMessage.Controller f -> new CoreEvent.ControllerSaid(from, f.message());
+          new CoreEvent.ForAgreement(new AgreementEvent.PeerMessageReceived(from, f.life(), f.message()));
+      case DaemonMessage.Controller f -> new CoreEvent.MessageReceived(from, f.message());
       case DaemonMessage.Call f -> new CoreEvent.CallForwarded(from, f.number(), f.call());
       case DaemonMessage.Reply f -> new CoreEvent.CallAnswered(from, f.number(), f.reply());
       case DaemonMessage.Keys _ -> throw new IllegalArgumentException("keys are not for the core");
@@ -335,12 +335,12 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
           loop.accept(new CoreEvent.ForAgreement(new AgreementEvent.ProcessStarted(h.peer())));
       case PeerHint.LinkDown h -> {
         LOG.warn("link {} to {} is down", h.link(), h.peer());
-        look();
+        checkLinks();
       }
       case PeerHint.LinkUp h -> {
         LOG.info("link {} to {} is up", h.link(), h.peer());
         keys.onLinkUp(h.peer());
-        look();
+        checkLinks();
       }
       case PeerHint.DuplicateName h -> {
         LOG.error(
@@ -351,7 +351,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
         if (h.name().equals(self)) {
           duplicate.accept(Optional.empty());
         }
-        look();
+        checkLinks();
       }
       case PeerHint.RefusedAsDuplicate h -> duplicate.accept(Optional.of(h.peer()));
       // The links have already logged these two with a remedy.

@@ -40,7 +40,7 @@ final class ResourceChangesTest extends HandlerScene {
     String yaml = YAML.replace("web: {agent: dummy}", resource);
     ApplyRequest request = new ApplyRequest("new.yaml", yaml, false, Optional.empty(), "");
     return new ApplyHandler(new YamlReader()::read)
-        .take(request, "root", leading(), Scheduler::decide);
+        .handle(request, "root", leading(), Scheduler::decide);
   }
 
   private void apply(String resource) throws Refusal {
@@ -91,7 +91,7 @@ final class ResourceChangesTest extends HandlerScene {
 
     assertThat(
             new OperatorRequestHandler(leading(), activeConfig.orElseThrow(), "root")
-                .take(cleanup)
+                .handle(cleanup)
                 .entries())
         .singleElement()
         .isInstanceOfSatisfying(

@@ -40,7 +40,7 @@ final class BackgroundParserTest {
 
   private static CoreEvent said(NodeName from, PeerMessage message) {
     return new CoreEvent.ForAgreement(
-        new AgreementEvent.PeerSaid(from, new Incarnation(1), message));
+        new AgreementEvent.PeerMessageReceived(from, new Incarnation(1), message));
   }
 
   private static CoreEvent applied(String yaml) {

@@ -57,12 +57,12 @@ class FenceAdapterTest {
   void define(@TempDir Path directory) throws IOException {
     PrivateFiles.replace(directory.resolve("password"), "secret");
     edge = new FenceAdapter(directory, new NodeName("alice"), INCARNATION, told::add);
-    edge.use(
+    edge.configure(
         ConfigLoader.recorded(YAML.replace("PORT", Integer.toString(bmc.port()))).orElseThrow());
   }
 
   private void checkUntil(String word) {
-    edge.rounds().now(BOB);
+    edge.deviceChecks().now(BOB);
     await().atMost(AMPLE).untilAsserted(() -> assertThat(told.toString()).contains(word));
   }
 
@@ -71,7 +71,7 @@ class FenceAdapterTest {
     checkUntil("ON_CONFIRMED");
     power.powerOff();
 
-    edge.read(new AgreementEffect.ReadPower(BOB, INCARNATION, Duration.ZERO, AMPLE));
+    edge.readPower(new AgreementEffect.ReadPower(BOB, INCARNATION, Duration.ZERO, AMPLE));
 
     CoreEvent off = new CoreEvent.ForAgreement(new AgreementEvent.PowerIsOff(BOB, INCARNATION));
     await().atMost(AMPLE).until(() -> told.contains(off));
@@ -80,7 +80,7 @@ class FenceAdapterTest {
   @Test
   void theBmcOfAnotherMachineConfirmsNoFence() {
     power.powerOff();
-    edge.hearBy(_ -> true);
+    edge.setPeerProbe(_ -> true);
     checkUntil("bob is powered off, but bob is online");
 
     edge.fence(CoreEffect.Fence.now(1, BOB, INCARNATION, FenceMode.REBOOT, "lost"));

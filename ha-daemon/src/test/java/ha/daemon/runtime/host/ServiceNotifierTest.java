@@ -57,12 +57,12 @@ final class ServiceNotifierTest {
                   "10000000",
                   "WATCHDOG_PID",
                   self));
-      notifier.loopIsAlive(at(0));
-      notifier.loopIsAlive(at(2499));
+      notifier.pingWatchdog(at(0));
+      notifier.pingWatchdog(at(2499));
       assertThat(systemd.receive()).isEqualTo("WATCHDOG_USEC=10000000\nWATCHDOG=1");
       assertThat(systemd.receive()).isEmpty();
 
-      notifier.loopIsAlive(at(2500));
+      notifier.pingWatchdog(at(2500));
       assertThat(systemd.receive()).isEqualTo("WATCHDOG_USEC=10000000\nWATCHDOG=1");
     }
   }
@@ -73,16 +73,16 @@ final class ServiceNotifierTest {
     try (DatagramSocket systemd = new DatagramSocket(path)) {
       ServiceNotifier notifier =
           notifier(Map.of("NOTIFY_SOCKET", path.toString(), "WATCHDOG_USEC", "10000000"));
-      notifier.tolerate(cluster("detection", "30s"));
-      notifier.loopIsAlive(at(0));
+      notifier.adjustWatchdog(cluster("detection", "30s"));
+      notifier.pingWatchdog(at(0));
       assertThat(systemd.receive()).startsWith("WATCHDOG_USEC=60000000\n");
 
-      notifier.tolerate(cluster("detection-most", "20s"));
-      notifier.loopIsAlive(at(2500));
+      notifier.adjustWatchdog(cluster("detection-most", "20s"));
+      notifier.pingWatchdog(at(2500));
       assertThat(systemd.receive()).startsWith("WATCHDOG_USEC=40000000\n");
 
-      notifier.tolerate(cluster("detection", "2s"));
-      notifier.loopIsAlive(at(5000));
+      notifier.adjustWatchdog(cluster("detection", "2s"));
+      notifier.pingWatchdog(at(5000));
       assertThat(systemd.receive()).startsWith("WATCHDOG_USEC=10000000\n");
     }
   }
@@ -96,11 +96,11 @@ final class ServiceNotifierTest {
     Map<String, String> environment =
         Map.of("NOTIFY_SOCKET", "/nowhere", "WATCHDOG_USEC", "10000000", "WATCHDOG_PID", "1");
 
-    notifier(environment).loopIsAlive(at(0));
-    notifier(Map.of("WATCHDOG_USEC", "10000000")).loopIsAlive(at(0));
+    notifier(environment).pingWatchdog(at(0));
+    notifier(Map.of("WATCHDOG_USEC", "10000000")).pingWatchdog(at(0));
     assertThat(troubles).as("none was tried").isEmpty();
 
-    notifier(Map.of("NOTIFY_SOCKET", "/nowhere", "WATCHDOG_USEC", "10000000")).loopIsAlive(at(0));
+    notifier(Map.of("NOTIFY_SOCKET", "/nowhere", "WATCHDOG_USEC", "10000000")).pingWatchdog(at(0));
     assertThat(troubles)
         .containsExactly(
             "the systemd watchdog is not being notified: cannot notify systemd at /nowhere");

@@ -15,13 +15,13 @@ class LoopStallDetectorTest {
 
   @Test
   void stallIsReportedWithTheLongestStep() {
-    stalls.stepped(new CoreEvent.WokenUp(), 0, 1_900 * MILLI);
+    stalls.stepped(new CoreEvent.RecheckDue(), 0, 1_900 * MILLI);
     stalls.stepped(new CoreEvent.Tick(), 0, 5 * MILLI);
 
     assertThat(stalls.ticked(0, 2_000 * MILLI, TICK))
         .contains(
             "this daemon was stalled for 2500 ms and sent no heartbeats; the longest processing"
-                + " step during that time took 1900 ms (WokenUp)");
+                + " step during that time took 1900 ms (RecheckDue)");
   }
 
   @Test

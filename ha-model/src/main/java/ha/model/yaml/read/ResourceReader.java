@@ -170,7 +170,7 @@ public final class ResourceReader {
     Optional<Yaml> template = fields.take("template");
     boolean usable =
         template.isEmpty()
-            || template.flatMap(templates::name).filter(templates::sound).isPresent();
+            || template.flatMap(templates::name).filter(templates::isValid).isPresent();
     if (!fields.has("agent") && !fields.has("group") && usable) {
       fields.error(
           FindingCode.CONFIG_MISSING_KEY,

@@ -82,13 +82,13 @@ final class Templates {
   }
 
   /** Whether the template is defined and not part of a cycle. */
-  boolean sound(String name) {
+  boolean isValid(String name) {
     return bodies.containsKey(name) && !cyclic.contains(name);
   }
 
   /** {@code own} merged with everything that it inherits from its chain of templates. */
   Yaml.Mapping applied(Yaml.Mapping own) {
-    Optional<String> name = own.text("template").filter(this::sound);
+    Optional<String> name = own.text("template").filter(this::isValid);
     return name.flatMap(template -> Optional.ofNullable(bodies.get(template)))
         .map(base -> join(own, applied(base)))
         .orElse(own);

@@ -51,9 +51,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers the routes that run outside the core, and asks other nodes for their prerequisites. */
-final class NodeFactsAdapter implements LocalHandlers.HostCalls, AutoCloseable {
+final class LocalCallAdapter implements LocalHandlers.HostCalls, AutoCloseable {
   private static final long MEBIBYTE = 1 << 20;
-  private static final Logger LOG = LoggerFactory.getLogger(NodeFactsAdapter.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LocalCallAdapter.class);
 
   /** The time allowed for the round trip to another node. */
   private static final Duration TRANSIT = Duration.ofMillis(500);
@@ -71,7 +71,7 @@ final class NodeFactsAdapter implements LocalHandlers.HostCalls, AutoCloseable {
   /**
    * @param agents finds the prerequisites that are missing on this node
    */
-  NodeFactsAdapter(
+  LocalCallAdapter(
       NodeConfig config,
       BlackBox blackBox,
       Function<NodeNeeds, List<Lack>> agents,
@@ -97,22 +97,22 @@ final class NodeFactsAdapter implements LocalHandlers.HostCalls, AutoCloseable {
    * Runs on a separate thread, because a disk or another node may hang. Viewer requests read only
    * memory and use virtual threads, so that the loop need not start a platform thread for each.
    */
-  void find(CoreEffect.FactsRequest wanted) {
+  void answer(CoreEffect.BlockingCall wanted) {
     boolean light =
-        wanted instanceof CoreEffect.GatherFacts(long _, ApiCall call)
+        wanted instanceof CoreEffect.AnswerLocally(long _, ApiCall call)
             && Routes.role(call) == AccessRole.VIEWER;
     Thread.Builder thread = light ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
     thread
         .name("facts")
-        .start(() -> loop.post(new CoreEvent.FactsGathered(wanted.number(), reply(wanted))));
+        .start(() -> loop.post(new CoreEvent.LocalCallAnswered(wanted.number(), reply(wanted))));
   }
 
-  private ApiReply reply(CoreEffect.FactsRequest wanted) {
+  private ApiReply reply(CoreEffect.BlockingCall wanted) {
     try {
       return switch (wanted) {
         case CoreEffect.AskNodes(long _, CallResult.NeedsNodeQuery what) ->
             ApiReply.ok(what.answer().apply(answers(what.needs())));
-        case CoreEffect.GatherFacts(long _, ApiCall call) -> Routes.answerLocally(call, services);
+        case CoreEffect.AnswerLocally(long _, ApiCall call) -> Routes.answerLocally(call, services);
       };
     } catch (RuntimeException e) {
       return ApiReply.failed(
@@ -134,7 +134,7 @@ final class NodeFactsAdapter implements LocalHandlers.HostCalls, AutoCloseable {
 
   @Override
   public NodeFacts facts(ApiCall call) {
-    return new NodeFacts(config.node(), Instant.now(), hostFacts(), log.linesFor(call), boxLines());
+    return new NodeFacts(config.node(), Instant.now(), hostFacts(), log.linesFor(call), blackBoxLines());
   }
 
   @Override
@@ -166,7 +166,7 @@ final class NodeFactsAdapter implements LocalHandlers.HostCalls, AutoCloseable {
         .toList();
   }
 
-  private List<String> boxLines() {
+  private List<String> blackBoxLines() {
     try {
       return blackBox.lines();
     } catch (IOException e) {
@@ -190,15 +190,15 @@ final class NodeFactsAdapter implements LocalHandlers.HostCalls, AutoCloseable {
     facts.put(
         "java.threads", Integer.toString(ManagementFactory.getThreadMXBean().getThreadCount()));
     facts.put("machine.processors", Integer.toString(memory.availableProcessors()));
-    facts.put("machine.kernel", first("/proc/version"));
-    facts.put("machine.system", found("/etc/os-release", "PRETTY_NAME="));
-    facts.put("machine.load", first("/proc/loadavg"));
-    facts.put("machine.up-s", first("/proc/uptime"));
-    facts.put("machine.memory", found("/proc/meminfo", "MemTotal:"));
-    facts.put("machine.memory-available", found("/proc/meminfo", "MemAvailable:"));
-    facts.put("machine.boot", first("/proc/sys/kernel/random/boot_id"));
+    facts.put("machine.kernel", firstLine("/proc/version"));
+    facts.put("machine.system", lineAfter("/etc/os-release", "PRETTY_NAME="));
+    facts.put("machine.load", firstLine("/proc/loadavg"));
+    facts.put("machine.up-s", firstLine("/proc/uptime"));
+    facts.put("machine.memory", lineAfter("/proc/meminfo", "MemTotal:"));
+    facts.put("machine.memory-available", lineAfter("/proc/meminfo", "MemAvailable:"));
+    facts.put("machine.boot", firstLine("/proc/sys/kernel/random/boot_id"));
     facts.put("state.directory", config.stateDirectory().toString());
-    facts.put("state.room", room(config.stateDirectory()));
+    facts.put("state.room", freeSpace(config.stateDirectory()));
     return facts;
   }
 
@@ -206,12 +206,12 @@ final class NodeFactsAdapter implements LocalHandlers.HostCalls, AutoCloseable {
     return Long.toString(bytes / MEBIBYTE);
   }
 
-  private static String first(String file) {
-    return found(file, "");
+  private static String firstLine(String file) {
+    return lineAfter(file, "");
   }
 
   /** The rest of the first line that starts with {@code key}. */
-  private static String found(String file, String key) {
+  private static String lineAfter(String file, String key) {
     try {
       return TextFile.readAny(Path.of(file))
           .lines()
@@ -224,7 +224,7 @@ final class NodeFactsAdapter implements LocalHandlers.HostCalls, AutoCloseable {
     }
   }
 
-  private static String room(Path directory) {
+  private static String freeSpace(Path directory) {
     try {
       FileStore store = Files.getFileStore(directory);
       return "%s of %s MiB free, %s"
