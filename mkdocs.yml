@@ -124,6 +124,7 @@ nav:
           - config-examples/plugin-example/README.md
           - docs/development/checklists/new-agent.md
           - docs/development/checklists/new-command.md
+          - docs/development/checklists/new-job.md
           - docs/development/checklists/new-constraint.md
       - Testing:
           - docs/development/simulation.md
