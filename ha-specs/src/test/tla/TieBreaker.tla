@@ -61,7 +61,7 @@ Reach(s) ==
 
 \* The wait ends after every reset that is due.
 AwaitReset(s) ==
-  /\ s \in backed \ sole /\ ~ENABLED Reset(Peer(s))
+  /\ s \in backed \ sole /\ ~ENABLED Reset(Peer(s)) /\ Rule("SpareCutOffPeer")
   /\ sole' = sole \cup {s}
   /\ UNCHANGED <<joined, wanted, known, current, backed, lastMan, vm, reset>>
 

@@ -310,4 +310,38 @@ final class LastServerTest {
       assertThat(pair.writers()).hasSize(1);
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRebootOfTheSwitchStopsNothing(boolean peerIsInRepair) {
+    try (var pair = new ServerPair(AddedDevice.WITNESS, 1)) {
+      if (peerIsInRepair) {
+        pair.shutDown(pair.idle);
+        pair.pass(10);
+      }
+      for (Machine server : List.of(pair.active, pair.idle)) {
+        pair.cut(server, pair.witness());
+        pair.reachBmcs(server, false);
+      }
+      pair.pass(180);
+      pair.world.network().heal();
+      List.of(pair.active, pair.idle).forEach(server -> pair.reachBmcs(server, true));
+      pair.pass(40);
+      pair.assertNeverStopped();
+    }
+  }
+
+  @Test
+  void aServerDoesNotTakeOverFromAPeerThatHasWrittenAlone() {
+    try (var pair = new ServerPair(AddedDevice.NONE, 1)) {
+      List.of(pair.active, pair.idle).forEach(server -> pair.reachBmcs(server, false));
+      pair.cut(pair.active, pair.idle);
+      pair.pass(70);
+      assertThat(pair.writers()).containsExactly(pair.active);
+      pair.active.breakDown();
+      pair.reachBmcs(pair.idle, true);
+      pair.pass(120);
+      assertThat(pair.writers()).isEmpty();
+    }
+  }
 }

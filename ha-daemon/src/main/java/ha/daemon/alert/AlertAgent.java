@@ -22,7 +22,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
 /** Runs a program for each alert, as specified in "Pacemaker Administration", Alert Agents. */
-record AlertAgent(AlertDefinition.ByAgent agent, Path directory, UserPrograms programs) implements Transport {
+record AlertAgent(AlertDefinition.ByAgent agent, Path directory, UserPrograms programs)
+    implements Transport {
   private static final String PREFIX = "CRM_alert_";
 
   /** Pacemaker 2 also sets each variable with this prefix, for agents written for ClusterMon. */
@@ -32,8 +33,6 @@ record AlertAgent(AlertDefinition.ByAgent agent, Path directory, UserPrograms pr
   private static final Pattern FRACTION = Pattern.compile("%%|%0?([1-9]?)N");
 
   private static final AtomicLong SEQUENCE = new AtomicLong();
-
-
 
   @Override
   public String where() {

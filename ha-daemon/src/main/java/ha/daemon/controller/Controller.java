@@ -161,7 +161,9 @@ public final class Controller {
             leadership.plan(),
             reports,
             isSettled(),
-            view.isConfigured() ? startupHold.waitingFor(view, reports.keySet(), now.mono()) : Set.of(),
+            view.isConfigured()
+                ? startupHold.waitingFor(view, reports.keySet(), now.mono())
+                : Set.of(),
             leadership.heldBack(),
             view.former(),
             now.restarting()));
@@ -380,7 +382,8 @@ public final class Controller {
   private void committed(Position position, LedgerEntry entry, Step step) {
     ClusterRecord was = view.record();
     view = new ControllerView(was.apply(position, entry), view.indexed(), view.former());
-    configWithAlerts().ifPresent(d -> step.add(new CoreEffect.AlertEntry(entry, was, view.record(), d)));
+    configWithAlerts()
+        .ifPresent(d -> step.add(new CoreEffect.AlertEntry(entry, was, view.record(), d)));
     switch (entry) {
       case LedgerEntry.DefinitionsApplied ignored -> {
         Optional<IndexedDefinitions> before = view.indexed();
@@ -425,7 +428,8 @@ public final class Controller {
       }
       case LedgerEntry.AttributeChanged e -> {
         if (e.node().equals(self)) {
-          local.attributeCommitted(view.record().node(self).incarnation(), e.attribute(), e.value());
+          local.attributeCommitted(
+              view.record().node(self).incarnation(), e.attribute(), e.value());
         }
         if (FenceCheckResult.isAttribute(e.attribute())
             || MigrationProgress.isAttribute(e.attribute())

@@ -186,7 +186,9 @@ public final class NodeCore {
     wall = wallClock;
     out.clear();
     WitnessFilter.admitted(event, agreement).ifPresent(this::handle);
-    handover.handOverIfNeeded(fences.targetsOfLeader(), false, controller, now).ifPresent(this::toAgreement);
+    handover
+        .handOverIfNeeded(fences.targetsOfLeader(), false, controller, now)
+        .ifPresent(this::toAgreement);
     confirmations.record(controller).ifPresent(this::toAgreement);
     fences.keepOff(controller.record(), confirmations, out);
     fences.changed().ifPresent(this::toAgreement);
@@ -491,7 +493,8 @@ public final class NodeCore {
             toAgreement(new AgreementEvent.PowerOffRequested(e.what().node()));
           }
         }
-        case ApiEffect.ShutDownAlone e -> toController(new CoreEvent.ShutdownRequested(e.request()));
+        case ApiEffect.ShutDownAlone e ->
+            toController(new CoreEvent.ShutdownRequested(e.request()));
         case ApiEffect.ForceQuorum e ->
             toAgreement(new AgreementEvent.QuorumForced(e.author(), e.reason()));
       }
@@ -503,7 +506,8 @@ public final class NodeCore {
     Optional<LedgerOnDisk> held =
         onDisk.filter(_ -> !controller.isLeading() && controller.record().revision().isEmpty());
     var quorum =
-        QuorumText.of(agreement.view(), suspendedSince, now.since(startedAt), new LinkDiagnosis(links));
+        QuorumText.of(
+            agreement.view(), suspendedSince, now.since(startedAt), new LinkDiagnosis(links));
     return new ApiView(
         wall,
         self,

@@ -43,7 +43,8 @@ final class WitnessFilter {
       return admitted(said.message(), agreement.hasPromised())
           .map(message ->
               new CoreEvent.ForAgreement(
-                  new AgreementEvent.PeerMessageReceived(said.from(), said.incarnation(), message)));
+                  new AgreementEvent.PeerMessageReceived(
+                      said.from(), said.incarnation(), message)));
     }
     if (event instanceof CoreEvent.MessageReceived said && agreement.isWitness(said.from())) {
       return admitted(said.message()).map(m -> new CoreEvent.MessageReceived(said.from(), m));

@@ -162,13 +162,15 @@ public final class Daemon implements AutoCloseable {
     listeners = new Listeners(config, definitions, loop::call);
     List<Object> handlers = new ArrayList<>(List.of(secrets, nodeKeys.keys(), alerts, listeners));
     handlers.addAll(jobs.routeHandlers());
-    localCalls = new LocalCallAdapter(config, blackBox, agents::missingPrerequisites, handlers, loop);
+    localCalls =
+        new LocalCallAdapter(config, blackBox, agents::missingPrerequisites, handlers, loop);
     fences.persistIn(config.stateDirectory(), blackBox);
     fences.configure(definitions);
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
     WarmUp.beforeLinksOpen(selfFence.hasWatchdog());
     // Open the links last, because the other nodes rely on this one as soon as it is reachable.
-    messages = new MessageAdapter(links, nodeKeys, loop::post, this::onNameConflict, this::exitAfterBug);
+    messages =
+        new MessageAdapter(links, nodeKeys, loop::post, this::onNameConflict, this::exitAfterBug);
     fences.setPeerProbe(messages.links()::awaitPacket);
   }
 
@@ -407,7 +409,8 @@ public final class Daemon implements AutoCloseable {
         hostShutdown.left();
         leave(e.recorded(), e.detail());
       }
-      case CoreEffect.MonitorNow e -> agents.withExecutor(executor -> executor.monitorNow(e.resource()));
+      case CoreEffect.MonitorNow e ->
+          agents.withExecutor(executor -> executor.monitorNow(e.resource()));
       case CoreEffect.NodeOff e -> agents.withExecutor(executor -> executor.nodeIsOff(e.node()));
       case CoreEffect.StopsFailed e -> stopsFailed(e);
       case CoreEffect.ExitUncleanly ignored ->

@@ -134,7 +134,8 @@ final class LocalCallAdapter implements LocalHandlers.HostCalls, AutoCloseable {
 
   @Override
   public NodeFacts facts(ApiCall call) {
-    return new NodeFacts(config.node(), Instant.now(), hostFacts(), log.linesFor(call), blackBoxLines());
+    return new NodeFacts(
+        config.node(), Instant.now(), hostFacts(), log.linesFor(call), blackBoxLines());
   }
 
   @Override

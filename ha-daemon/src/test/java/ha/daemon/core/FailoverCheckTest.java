@@ -217,9 +217,7 @@ final class FailoverCheckTest {
     report(bus, ALICE, HostReport.UUID, "03000200-0400-0500-0006-000700080009");
     report(bus, BOB, HostReport.UUID, "03000200-0400-0500-0006-000700080009");
     assertThat(
-            new StatusBuilder(bus.core(bus.leader()).apiView())
-                .build(Optional.empty())
-                .problems())
+            new StatusBuilder(bus.core(bus.leader()).apiView()).build(Optional.empty()).problems())
         .anyMatch(problem -> problem.is(DuplicateHostUuid.class));
   }
 }

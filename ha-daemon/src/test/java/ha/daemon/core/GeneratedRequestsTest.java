@@ -306,7 +306,8 @@ final class GeneratedRequestsTest {
         }
         case CoreEffect.ForwardCall e -> assertThat(Json.bytes(e.call())).isNotEmpty();
         case CoreEffect.AnswerLocally e ->
-            bus.later(node, new CoreEvent.LocalCallAnswered(e.number(), answerLocally(node, e.call())));
+            bus.later(
+                node, new CoreEvent.LocalCallAnswered(e.number(), answerLocally(node, e.call())));
         case CoreEffect _ -> {}
       }
     }

@@ -68,7 +68,9 @@ final class WitnessFilterTest {
   }
 
   private void carolSays(NodeName to, PeerMessage message) {
-    bus.step(to, new CoreEvent.ForAgreement(new AgreementEvent.PeerMessageReceived(CAROL, FIRST, message)));
+    bus.step(
+        to,
+        new CoreEvent.ForAgreement(new AgreementEvent.PeerMessageReceived(CAROL, FIRST, message)));
     bus.settle();
   }
 

@@ -212,7 +212,9 @@ public final class Agreement {
    * on an idle node, and in a large cluster that sends hundreds of heartbeats.
    */
   private boolean isRoutine(AgreementEvent event) {
-    return event instanceof AgreementEvent.PeerMessageReceived(var from, var incarnation, PeerMessage.Beat _)
+    return event
+            instanceof
+            AgreementEvent.PeerMessageReceived(var from, var incarnation, PeerMessage.Beat _)
         && (!announcer.isAnnounced() || mayAct(state.now))
         && (calm || (!state.hubs.areAll() && !state.role.ledBy(from, incarnation)));
   }
@@ -272,7 +274,8 @@ public final class Agreement {
       case AgreementEvent.SettingsChanged e -> state.detectionChange.apply(e.settings());
       case AgreementEvent.SnapshotSerialized e -> state.log.compact(e.index(), e.term(), e.state());
       case AgreementEvent.LeaveRequested ignored -> state.shutdown.request();
-      case AgreementEvent.OwnFenceRequired condemned -> state.awaitingFence.begin(condemned.reason());
+      case AgreementEvent.OwnFenceRequired condemned ->
+          state.awaitingFence.begin(condemned.reason());
       case AgreementEvent.QuorumForced ordered -> state.twoNodes.quorumForced(ordered);
       case AgreementEvent.TieBreakerReviewed review -> state.tieBreaker.reviewed(review);
       case AgreementEvent.WrittenAloneIsCurrent _ -> state.takeover.writesAreCurrent();
@@ -373,7 +376,8 @@ public final class Agreement {
     }
   }
 
-  private void onHeartbeat(NodeName from, Incarnation incarnation, Peer peer, PeerMessage.Beat beat) {
+  private void onHeartbeat(
+      NodeName from, Incarnation incarnation, Peer peer, PeerMessage.Beat beat) {
     if (!state.detector.heard(peer, beat)) {
       return;
     }

@@ -20,8 +20,6 @@ import java.util.Optional;
 record EarlyPowerCheck(AgreementState state) {
   private static final Duration AGAIN = Duration.ofMinutes(1);
 
-
-
   void upkeep() {
     suspect().map(state.detector::of).ifPresent(this::ask);
   }

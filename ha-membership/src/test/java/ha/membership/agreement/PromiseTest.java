@@ -137,7 +137,9 @@ final class PromiseTest {
     hear();
     Incarnation newer = new Incarnation(7);
     step(new AgreementEvent.PeerMessageReceived(BOB, newer, new PeerMessage.Farewell(newer)));
-    step(new AgreementEvent.PeerMessageReceived(BOB, INCARNATION, new PeerMessage.Farewell(INCARNATION)));
+    step(
+        new AgreementEvent.PeerMessageReceived(
+            BOB, INCARNATION, new PeerMessage.Farewell(INCARNATION)));
 
     assertThat(sent(BOB, PeerMessage.Outcast.class))
         .containsExactly(new PeerMessage.Outcast(INCARNATION, Standing.LOST, newer));
@@ -152,7 +154,9 @@ final class PromiseTest {
     List<LogEntry> entries = List.of(new LogEntry(1, new Term(2), began));
     carol =
         agreement(new PersistentState(Meta.fresh(INCARNATION), LedgerSnapshot.EMPTY, entries, 0));
-    step(new AgreementEvent.PeerMessageReceived(BOB, INCARNATION, new PeerMessage.Farewell(INCARNATION)));
+    step(
+        new AgreementEvent.PeerMessageReceived(
+            BOB, INCARNATION, new PeerMessage.Farewell(INCARNATION)));
 
     assertThat(sent(BOB, PeerMessage.Outcast.class))
         .containsExactly(new PeerMessage.Outcast(INCARNATION, Standing.LOST, newer));

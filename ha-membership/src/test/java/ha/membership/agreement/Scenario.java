@@ -70,7 +70,8 @@ final class Scenario {
       case "until" -> until(rest);
       case "write" -> write(rest[0]);
       case "define" -> define(rest);
-      case "claim" -> event(rest[0], new AgreementEvent.FencePriorityChanged(Long.parseLong(rest[1])));
+      case "claim" ->
+          event(rest[0], new AgreementEvent.FencePriorityChanged(Long.parseLong(rest[1])));
       case "leave" -> some(rest).forEach(node -> node.event(new AgreementEvent.LeaveRequested()));
       case "condemn" -> event(rest[0], new AgreementEvent.OwnFenceRequired("a stop failed"));
       case "confirm" -> confirm(host(rest[0]), host(rest[1]));

@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
  */
 record LostInstances(ActionGraph graph, List<Node> lost, Reason obstacle) {
 
-
   /**
    * Forbids starts and promotions that would exceed the limits.
    *

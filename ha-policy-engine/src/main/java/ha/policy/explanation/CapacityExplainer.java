@@ -22,7 +22,6 @@ import java.util.TreeMap;
 /** Explains insufficient capacity: the node's total and the resources that use it. */
 record CapacityExplainer(PlanFacts known) {
 
-
   Cause cause(Reason reason, ResourceId resource, NodeName node) {
     SortedMap<String, String> needed = needs(resource);
     SortedMap<String, String> has = capacity(node);

@@ -12,7 +12,6 @@ import java.util.Optional;
 /** Finds the other resource in a colocation or ordering constraint. */
 record ConstraintPartners(PlanFacts known) {
 
-
   /** The resource on which {@code mine} depends by the reason's constraint. */
   Optional<ResourceId> of(Reason reason, ResourceId mine) {
     Optional<ResourceId> neighbour = inGroup(reason, mine);

@@ -25,7 +25,6 @@ import java.util.Optional;
 /** Explains bans caused by failures, and their remedies. */
 record FailureExplainer(PlanFacts known) {
 
-
   /** Explains a ban after the migration threshold was reached or a fatal failure occurred. */
   Cause tooMany(Reason reason, ResourceId resource, NodeName node) {
     List<FailureCount> counts = counts(resource, node);

@@ -18,8 +18,6 @@ record NodeStateExplainer(PlanFacts known) {
   static final String STANDBY = "standby";
   static final String MAINTENANCE = OptionNames.Cluster.MAINTENANCE;
 
-
-
   /**
    * Omits the node's name from the text, so that nodes in the same state can be grouped.
    *

@@ -30,8 +30,6 @@ record PlacementExplainer(PlanFacts known, BanExplainer bans) {
 
   private static final Comparator<Place> BEST_FIRST = Comparator.comparing(Place::verdict);
 
-
-
   /** All nodes, the current one first. Anonymous instances share the best verdict for each node. */
   List<Place> of(List<Decision> alike) {
     Map<String, Place> best = new LinkedHashMap<>();

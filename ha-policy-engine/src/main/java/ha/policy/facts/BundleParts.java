@@ -26,8 +26,6 @@ public record BundleParts(Bundle bundle) {
   private static final Pattern ADDRESS =
       Pattern.compile("(\\d{1,3}\\.\\d{1,3}\\.)(\\d{1,3})\\.(\\d{1,3})");
 
-
-
   /** The name of the guest node in a replica's container. */
   public NodeName guest(int replica) {
     return new NodeName(bundle.id() + "-" + replica);

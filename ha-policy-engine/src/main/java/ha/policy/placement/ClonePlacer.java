@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** Distributes a clone's instances. Running instances stay, and the others fill free slots. */
 record ClonePlacer(Placements places, Placer placer, PreferenceMerger merger) {
 
-
   void distribute(Resource clone) {
     int available = 0;
     for (Node node : places.facts.nodes) {

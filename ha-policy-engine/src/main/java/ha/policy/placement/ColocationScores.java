@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Applies colocations to the scores of a dependent whose primary is already placed. */
 record ColocationScores(Placements places) {
 
-
   /** Adjusts the dependent's scores (or, if it is placed, its promotion priority). */
   void follow(Resource dependent, Colocation c) {
     switch (dependent.variant) {

@@ -24,10 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Converts a simulated operation result into a history entry. */
-record InjectedResult(Injection.Result result, Primitive definition, Duration interval, Score weight) {
+record InjectedResult(
+    Injection.Result result, Primitive definition, Duration interval, Score weight) {
   private static final String MONITOR = "monitor";
-
-
 
   /** If the resource is unknown, adds it to {@code unknown} and returns empty. */
   static Optional<InjectedResult> of(

@@ -390,7 +390,8 @@ public final class SimulatedDaemon {
 
   private CoreEvent said(Incarnation as, PeerMessage message) {
     reborn(as);
-    return new CoreEvent.ForAgreement(new AgreementEvent.PeerMessageReceived(machine.name(), as, message));
+    return new CoreEvent.ForAgreement(
+        new AgreementEvent.PeerMessageReceived(machine.name(), as, message));
   }
 
   private void reborn(Incarnation now) {

@@ -73,12 +73,14 @@ final class BackupCredentialOptions {
   /** Asks for the credentials that {@code files} lacks. */
   static void complete(Context context, RepositoryAddress address, Map<String, String> files) {
     files.computeIfAbsent(
-        CredentialFile.PASSWORD.fileName(), _ -> promptForSecret(context, "Password of the repository: "));
+        CredentialFile.PASSWORD.fileName(),
+        _ -> promptForSecret(context, "Password of the repository: "));
     if (address.type() == RepositoryType.S3) {
       files.computeIfAbsent(
           CredentialFile.S3_KEY_ID.fileName(), _ -> context.ask("S3 access key ID: "));
       files.computeIfAbsent(
-          CredentialFile.S3_SECRET_KEY.fileName(), _ -> promptForSecret(context, "S3 secret key: "));
+          CredentialFile.S3_SECRET_KEY.fileName(),
+          _ -> promptForSecret(context, "S3 secret key: "));
     }
   }
 

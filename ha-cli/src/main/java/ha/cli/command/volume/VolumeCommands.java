@@ -35,8 +35,6 @@ import picocli.CommandLine.Parameters;
 public record VolumeCommands(Context context) {
   private static final ResourceId NONE = new ResourceId("none");
 
-
-
   public CommandLine group() {
     return CommandGroup.of(
         "volume",

@@ -17,7 +17,6 @@ import java.util.SortedMap;
 /** Records the attributes that members report, if they differ from the cluster state. */
 record MemberAttributes(SortedMap<NodeName, MemberState> members, PendingEntries entries) {
 
-
   void record(ClusterRecord record, NodeName node, String name, Optional<String> value, Step step) {
     if (name.equals(WatchdogReport.ATTRIBUTE)) {
       return;

@@ -27,6 +27,7 @@ public final class FencingPriority {
       return Optional.empty();
     }
     said = sum;
-    return Optional.of(new ControllerEffect.ForAgreement(new AgreementEvent.FencePriorityChanged(sum)));
+    return Optional.of(
+        new ControllerEffect.ForAgreement(new AgreementEvent.FencePriorityChanged(sum)));
   }
 }

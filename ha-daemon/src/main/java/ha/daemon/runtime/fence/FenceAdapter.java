@@ -190,7 +190,10 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     return devices.power(node);
   }
 
-  /** Keeps the evidence about devices across restarts. Call this before the first {@link #configure}. */
+  /**
+   * Keeps the evidence about devices across restarts. Call this before the first {@link
+   * #configure}.
+   */
   public void persistIn(Path stateDirectory, BlackBox blackBox) {
     identities.store().open(stateDirectory.resolve("fence-evidence"));
     blackBox.lastExit().ifPresent(identities::after);

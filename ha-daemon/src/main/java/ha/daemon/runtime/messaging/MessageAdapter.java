@@ -207,8 +207,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     SortedMap<NodeName, KeyMismatch> ofKeys = links.keyMismatches();
     SortedMap<NodeName, NodeName> duplicates = links.duplicates();
     for (LinkStatus link : links.status()) {
-      Optional<OtherKey> key =
-          Optional.ofNullable(ofKeys.get(link.peer())).map(KeysAdapter::toApi);
+      Optional<OtherKey> key = Optional.ofNullable(ofKeys.get(link.peer())).map(KeysAdapter::toApi);
       seen.computeIfAbsent(link.peer(), p -> new ArrayList<>())
           .add(toApi(link, key, Optional.ofNullable(duplicates.get(link.peer()))));
     }
@@ -316,7 +315,8 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   public static CoreEvent event(NodeName from, DaemonMessage frame) {
     return switch (frame) {
       case DaemonMessage.Peer f ->
-          new CoreEvent.ForAgreement(new AgreementEvent.PeerMessageReceived(from, f.life(), f.message()));
+          new CoreEvent.ForAgreement(
+              new AgreementEvent.PeerMessageReceived(from, f.life(), f.message()));
       case DaemonMessage.Controller f -> new CoreEvent.MessageReceived(from, f.message());
       case DaemonMessage.Call f -> new CoreEvent.CallForwarded(from, f.number(), f.call());
       case DaemonMessage.Reply f -> new CoreEvent.CallAnswered(from, f.number(), f.reply());
