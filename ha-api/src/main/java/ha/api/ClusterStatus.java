@@ -132,11 +132,6 @@ public record ClusterStatus(
       nodes = List.copyOf(nodes);
     }
 
-    /** Omits {@code problem}, which older daemons do not report. */
-    public Waiting(List<NodeName> nodes, Instant since, String text, String wayOut) {
-      this(nodes, since, text, wayOut, Optional.empty());
-    }
-
     /** How to end the wait: alternatives, the best one first. */
     public List<Fix> fixes() {
       return problem

@@ -125,11 +125,6 @@ public record NodeStatus(
       Optional<Instant> checked,
       String detail,
       Optional<FenceIdentity> identity) {
-    /** Omits {@code identity}, which older daemons do not report. */
-    public FenceDeviceStatus(
-        DeviceId id, String agent, CheckState state, Optional<Instant> checked, String detail) {
-      this(id, agent, state, checked, detail, Optional.empty());
-    }
 
     /** How well the device is known to belong to the node. */
     public FenceIdentity.Proof proof() {

@@ -86,7 +86,7 @@ class BackupTest extends CommandTest {
                     List.of(
                         new ConfigRevision(2, Instant.EPOCH, "ann", ""),
                         new ConfigRevision(1, Instant.EPOCH, "ann", ""))));
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of()));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(), List.of()));
     daemon().on(Endpoints.HISTORY, q -> new HistoryPage(List.of(), false));
     daemon().on(Endpoints.FENCE_HISTORY, q -> new FenceHistory(List.of()));
   }
@@ -164,7 +164,7 @@ class BackupTest extends CommandTest {
   @Test
   void aSingleReplicaIsMarkedToo() throws IOException {
     ManagedVolume volume = volume(new ResourceId("web-disk")).onlyOn(Samples.ALICE);
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(volume)));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(volume), List.of()));
     assertThat(backup().code()).isZero();
     assertThat(restoredStorage().marks())
         .extracting(fact -> fact.override().key())

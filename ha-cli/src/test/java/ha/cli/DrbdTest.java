@@ -412,7 +412,7 @@ class DrbdTest extends CommandTest {
   }
 
   private String allViews() {
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of()));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(), List.of()));
     daemon().on(Endpoints.JOBS, _ -> new JobList(List.of()));
     Run status = run().hactl("drbd", "status");
     assertThat(status.code()).isEqualTo(ExitCode.CONDITION_FALSE);

@@ -119,7 +119,12 @@ class FailurePredictionTest extends CommandTest {
     witness.ifPresent(_ ->
         devices.add(
             new FenceDeviceStatus(
-                new DeviceId("watchdog"), "watchdog", CheckState.OK, Optional.of(NOW), "")));
+                new DeviceId("watchdog"),
+                "watchdog",
+                CheckState.OK,
+                Optional.of(NOW),
+                "",
+                Optional.empty())));
     return new NodeStatus(
         name,
         standing,

@@ -159,7 +159,9 @@ class ReadOnlyCommandsTest extends CommandTest {
         Optional.empty(),
         Optional.empty(),
         author,
-        Optional.empty());
+        Optional.empty(),
+        Optional.empty(),
+        new TreeMap<>());
   }
 
   @Test

@@ -64,7 +64,7 @@ class RestoreCommandsTest extends CommandTest {
   @BeforeEach
   void daemonAcceptsEverything() {
     daemon().on(Endpoints.BACKUPS, _ -> new BackupList(NAS.text(), BACKUPS, false));
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME)));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME), List.of()));
     daemon()
         .on(
             Endpoints.BACKUP_MANIFEST,
@@ -85,7 +85,7 @@ class RestoreCommandsTest extends CommandTest {
             + vm("restore files --in-place --vg other").err()
             + vm("restore files --confirm files").err()
             + vm("restore files --backup dddddddd").err();
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of()));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(), List.of()));
     Golden.check("vm-restore", text + vm("restore files").err());
   }
 

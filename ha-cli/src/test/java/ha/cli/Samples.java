@@ -135,7 +135,12 @@ final class Samples {
     Instant since = ago(Duration.ofMinutes(3));
     QuorumStatus quorum =
         new QuorumStatus(
-            false, 1, 2, 2, why, Optional.of(new Waiting(List.of(BOB), since, why, wayOut)));
+            false,
+            1,
+            2,
+            2,
+            why,
+            Optional.of(new Waiting(List.of(BOB), since, why, wayOut, Optional.empty())));
     StatusProblem problem =
         SampleProblems.withoutCode(
             Severity.ERROR,

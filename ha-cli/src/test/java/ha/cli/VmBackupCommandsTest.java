@@ -78,7 +78,7 @@ class VmBackupCommandsTest extends CommandTest {
                     Optional.empty(),
                     List.of(),
                     List.of()))
-        .on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of()))
+        .on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(), List.of()))
         .on(Endpoints.START_JOB, _ -> new JobAnswer(Optional.empty(), "", List.of()))
         .on(Endpoints.BACKUPS, _ -> new BackupList("/mnt/nas", List.of(BACKUP), false))
         .on(Endpoints.BACKUP_MANIFEST, _ -> new BackupDescription(BACKUP, MANIFEST))

@@ -99,7 +99,7 @@ class VmCommandsTest extends CommandTest {
   @BeforeEach
   void daemonAcceptsEverything() {
     daemon().on(Endpoints.CONFIG, _ -> new Revision(12, Samples.NOW, YAML, "root", ""));
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME)));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME), List.of()));
     daemon()
         .on(
             Endpoints.APPLY,

@@ -31,7 +31,7 @@ class VmConsoleCommandTest extends CommandTest {
   @BeforeEach
   void theConnectionEndsImmediately() throws IOException {
     daemon().on(Endpoints.CONFIG, _ -> new Revision(12, Samples.NOW, YAML, "root", ""));
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of()));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(), List.of()));
     Path ssh = Files.writeString(directory().resolve("ssh"), "#!/bin/sh\n");
     assertThat(ssh.toFile().setExecutable(true)).isTrue();
   }

@@ -109,7 +109,7 @@ class VolumeCommandsTest extends CommandTest {
   @Test
   void createIfMissingSkipsAnExistingVolume() {
     jobEndsWith(JobKind.CREATE, JobResult.NONE);
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME)));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME), List.of()));
 
     assertThat(run().hactl("volume", "create", "web", "--size=1G", "--if-missing").code()).isZero();
     assertThat(started()).isEmpty();
@@ -169,7 +169,7 @@ class VolumeCommandsTest extends CommandTest {
   @Test
   void listShowsTheResyncAndManualVolumes() throws IOException {
     daemon().on(Endpoints.JOBS, _ -> new JobList(List.of()));
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME)));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME), List.of()));
     SortedMap<NodeName, SortedMap<String, String>> attributes = new TreeMap<>();
     attributes.put(
         Samples.ALICE,
@@ -217,7 +217,7 @@ class VolumeCommandsTest extends CommandTest {
     daemon()
         .on(
             Endpoints.MANAGED_VOLUMES,
-            _ -> new ManagedVolumeList(List.of(VOLUME.onlyOn(Samples.ALICE), old)));
+            _ -> new ManagedVolumeList(List.of(VOLUME.onlyOn(Samples.ALICE), old), List.of()));
     assertThat(run().hactl("volume", "replicate").out())
         .contains("deletes the old replica of web on bob");
     assertThat(run().hactl("volume", "replicate", "--dry-run", "-o", "json").code()).isZero();
@@ -226,7 +226,7 @@ class VolumeCommandsTest extends CommandTest {
         .contains("web is in sync on alice and bob");
     assertThat(started()).singleElement().isInstanceOf(VolumeRequest.ReplicateVolume.class);
 
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(old)));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(old), List.of()));
     assertThat(run().hactl("volume", "replicate", "--yes").code()).isZero();
     assertThat(started().getLast()).isEqualTo(new VolumeRequest.RemoveVolume(old.name()));
   }

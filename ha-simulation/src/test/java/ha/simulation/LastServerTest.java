@@ -319,13 +319,9 @@ final class LastServerTest {
         pair.shutDown(pair.idle);
         pair.pass(10);
       }
-      for (Machine server : List.of(pair.active, pair.idle)) {
-        pair.cut(server, pair.witness());
-        pair.reachBmcs(server, false);
-      }
+      pair.servers().forEach(pair::unplugLan);
       pair.pass(180);
-      pair.world.network().heal();
-      List.of(pair.active, pair.idle).forEach(server -> pair.reachBmcs(server, true));
+      pair.repairNetwork();
       pair.pass(40);
       pair.assertNeverStopped();
     }
@@ -335,7 +331,7 @@ final class LastServerTest {
   void aServerDoesNotTakeOverFromAPeerThatHasWrittenAlone() {
     try (var pair = new ServerPair(AddedDevice.NONE, 1)) {
       List.of(pair.active, pair.idle).forEach(server -> pair.reachBmcs(server, false));
-      pair.cut(pair.active, pair.idle);
+      pair.split();
       pair.pass(70);
       assertThat(pair.writers()).containsExactly(pair.active);
       pair.active.breakDown();

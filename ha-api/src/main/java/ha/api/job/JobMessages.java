@@ -49,9 +49,6 @@ public interface JobMessages {
 
   /** The volumes that the cluster has created, and the typed VMs on them. */
   record ManagedVolumeList(List<ManagedVolume> volumes, List<VmRecord> vms) {
-    public ManagedVolumeList(List<ManagedVolume> volumes) {
-      this(volumes, List.of());
-    }
 
     public ManagedVolumeList {
       vms = List.copyOf(vms);

@@ -22,7 +22,7 @@ import java.util.Optional;
 /** The job types that read backups. */
 public final class RestoreJobs {
   /** One test runs at a time. */
-  private static final LockScope TEST =
+  static final LockScope TEST =
       new LockScope.Refusing(
           _ -> List.of("test"),
           job -> LockScope.busy(VolumeError.RESTORE_TEST_RUNNING, job, "running"));

@@ -36,12 +36,12 @@ public record RestoreRequests(JobContext context, Preflight preflight, JobDraft 
   }
 
   JobPlan asNew(RestoreAsNew restore) throws Refusal {
-    RestoreDetail detail = detail(settings(), restore.name(), restore.backup(), restore.manifest());
+    RestoreDetail detail = detail(restore.name(), restore.backup(), restore.manifest());
     return queued(new NewRestore(preflight, draft, restore).plan()).with(detail);
   }
 
   JobPlan inPlace(RestoreInPlace restore) throws Refusal {
-    RestoreDetail detail = detail(settings(), restore.name(), restore.backup(), restore.manifest());
+    RestoreDetail detail = detail(restore.name(), restore.backup(), restore.manifest());
     return queued(new InPlaceRestore(preflight, draft, restore).plan()).with(detail);
   }
 
@@ -57,9 +57,9 @@ public record RestoreRequests(JobContext context, Preflight preflight, JobDraft 
         .plan(plan.kind(), plan.volumes());
   }
 
-  private static RestoreDetail detail(
-      BackupSettings settings, ResourceId name, String backup, BackupManifest manifest)
+  private RestoreDetail detail(ResourceId name, String backup, BackupManifest manifest)
       throws Refusal {
+    BackupSettings settings = settings();
     if (manifest.subject().kind() == SubjectKind.CLUSTER) {
       throw mismatch(
           "the backup contains " + manifest.subject().text() + ", and no disks",
@@ -97,6 +97,7 @@ public record RestoreRequests(JobContext context, Preflight preflight, JobDraft 
   /** The job names neither the VM nor its volume, so it delays no other job and no migration. */
   JobPlan test(TestRestore request) throws Refusal {
     BackupSettings settings = settings();
+    context.locks().requireFree(RestoreJobs.TEST, "test");
     BackupSubject subject = request.subject();
     ResourceId name = new ResourceId(subject.name());
     List<NodeName> node = List.of(testNode(request, name));

@@ -22,14 +22,12 @@ import java.util.stream.Stream;
 
 /** Decides when a restore test starts, and what its result is. */
 public record RestoreTests(ClusterRecord record) {
-  public Optional<Job> active() {
-    return record.activeJobs().filter(job -> RestoreTestDetail.of(job).isPresent()).findFirst();
-  }
 
   /** The backup that the schedule tests next. One test runs at a time. */
   public Optional<StoredBackup> due(Definitions definitions, CronTimes times, Instant now) {
     BackupSettings settings = definitions.backup().orElse(null);
-    if (settings == null || active().isPresent()) {
+    if (settings == null
+        || record.activeJobs().anyMatch(job -> RestoreTestDetail.of(job).isPresent())) {
       return Optional.empty();
     }
     BackupCoverage coverage = new BackupCoverage(definitions, record);

@@ -15,6 +15,7 @@ import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.backup.BackupManifest;
 import ha.model.backup.BackupSubject;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
@@ -25,6 +26,7 @@ import ha.model.json.Json;
 import ha.model.key.Spelling;
 import ha.model.ledger.LedgerEntry;
 import ha.model.vm.LibraryImage;
+import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.model.volume.VolumeSnapshot;
 import java.io.IOException;
@@ -37,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -63,13 +66,52 @@ final class RecordedPlansTest {
   @EnumSource
   void thePlanIsUnchanged(JobKind kind) throws Refusal, IOException {
     cluster.create(WEB);
-    VolumeRequest request = request(kind);
+    assertThat(recorded(Spelling.of(kind), request(kind)).kind()).isEqualTo(kind);
+  }
+
+  @Test
+  void aNewVmHasItsOwnPlans() throws Refusal, IOException {
+    recorded("new-vm", newVm());
+  }
+
+  @Test
+  void soHasANewVmDuringAnUpgrade() throws Refusal, IOException {
+    leader.typedVms = false;
+    leader.singleReplicas = false;
+    recorded("new-inline-vm", newVm());
+  }
+
+  @Test
+  void aSingleReplicaGetsItsSecond() throws Refusal, IOException {
+    leader.members.remove(BOB);
+    cluster.create(WEB);
+    leader.members.add(BOB);
+    recorded("second-replica", request(JobKind.REPLICATE));
+  }
+
+  @Test
+  void aFileSystemIsRestoredAndRemoved() throws Refusal, IOException {
+    cluster.submit(newVolume());
+    cluster.finish();
+    ManagedVolume volume = leader.record.volume(NEW).orElseThrow();
+    BackupManifest backup =
+        cluster.manifest(Optional.empty(), volume, RestoreCluster.files(volume));
+    recorded(
+        "file-system-in-place",
+        new VolumeRequest.RestoreInPlace(NEW, ID, backup, volume.id(), false));
+    cluster.finish();
+    leader.states.clear();
+    recorded("file-system-removal", new VolumeRequest.RemoveVolume(NEW));
+    cluster.finish();
+    recorded("file-system-as-new", RestoreCluster.asNew("new", backup));
+  }
+
+  private JobPlan recorded(String label, VolumeRequest request) throws Refusal, IOException {
     JobAnswer answer =
         request instanceof VolumeRequest.ImageRequest
             ? leader.submit(request, false, List.of(library(ALICE), library(BOB)))
             : cluster.submit(request);
     JobPlan plan = answer.job().orElseThrow().plan();
-    assertThat(plan.kind()).isEqualTo(kind);
 
     List<String> lines = new ArrayList<>(List.of(plan.title()));
     answer.warnings().forEach(warning -> lines.add("warning: " + warning));
@@ -79,11 +121,12 @@ final class RecordedPlansTest {
       List<?> items = value instanceof List<?> list ? list : Stream.ofNullable(value).toList();
       items.forEach(item -> lines.add(name + ": " + Json.text(item)));
     });
-    Path file = Path.of("src/test/resources/plans", Spelling.of(kind) + ".txt");
+    Path file = Path.of("src/test/resources/plans", label + ".txt");
     if (Boolean.getBoolean("rewrite")) {
       Files.write(file, lines);
     }
     assertThat(lines).isEqualTo(Files.readAllLines(file));
+    return plan;
   }
 
   private VolumeRequest request(JobKind kind) throws Refusal {
@@ -144,24 +187,7 @@ final class RecordedPlansTest {
   private ResourceId inlineVm() throws Refusal {
     leader.typedVms = false;
     leader.singleReplicas = false;
-    cluster.isoBytes = Optional.of(GIB);
-    cluster.submit(
-        new VolumeRequest.CreateVm(
-            NEW,
-            GIB,
-            1,
-            Optional.empty(),
-            Optional.of("/srv/" + ISO),
-            Optional.empty(),
-            Optional.of(GIB),
-            StorageTarget.DEFAULT,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            true,
-            false,
-            new TreeMap<>()));
+    cluster.submit(newVm());
     cluster.finish();
     leader.typedVms = true;
     return NEW;
@@ -193,5 +219,25 @@ final class RecordedPlansTest {
         List.of(node.value()),
         new HostInventory.LibraryFacts(
             50 * GIB, Optional.of(new VmHost.InspectedImage(GIB, Optional.empty()))));
+  }
+
+  private VolumeRequest newVm() {
+    cluster.isoBytes = Optional.of(GIB);
+    return new VolumeRequest.CreateVm(
+        NEW,
+        GIB,
+        1,
+        Optional.empty(),
+        Optional.of("/srv/" + ISO),
+        Optional.empty(),
+        Optional.of(GIB),
+        StorageTarget.DEFAULT,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        true,
+        false,
+        new TreeMap<>());
   }
 }

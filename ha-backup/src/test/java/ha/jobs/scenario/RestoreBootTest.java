@@ -206,7 +206,8 @@ final class RestoreBootTest {
   }
 
   private byte[] guest() throws Exception {
-    Files.writeString(directory.resolve("guest.s"), Keys.text(getClass(), "restore/agent-guest.s"));
+    Files.writeString(
+        directory.resolve("guest.s"), Keys.text(getClass(), "/ha/backup/restore/agent-guest.s"));
     String build =
         "as --32 -o guest.o guest.s && ld -m elf_i386 -Ttext=0x7c00 -e 0x7c00 --oformat=binary"
             + " guest.o";

@@ -115,9 +115,10 @@ final class LocalCallAdapter implements LocalHandlers.HostCalls, AutoCloseable {
         case CoreEffect.AnswerLocally(long _, ApiCall call) -> Routes.answerLocally(call, services);
       };
     } catch (RuntimeException e) {
+      LOG.warn("an API request failed", e);
       return ApiReply.failed(
           RequestError.INTERNAL_ERROR,
-          "cannot collect the node's information: " + e,
+          "the node could not answer the request: " + e,
           Fix.run("journalctl", "-u", "had"));
     }
   }

@@ -170,7 +170,9 @@ final class AlertScene implements AutoCloseable {
             Duration.ofSeconds(10),
             7,
             reason,
-            false));
+            false,
+            Optional.empty(),
+            Optional.empty()));
   }
 
   void ended(NodeName node, OperationRecord result) {

@@ -398,7 +398,18 @@ final class ApiHandlerTest extends HandlerScene {
   void previewStartsAFailedResourceOnceItIsFixed() {
     onAlice = List.of();
     for (NodeName node : List.of(ALICE, BOB)) {
-      commit(new LedgerEntry.OperationFailed(AT, WEB, node, "start", Duration.ZERO, 1, "no", true));
+      commit(
+          new LedgerEntry.OperationFailed(
+              AT,
+              WEB,
+              node,
+              "start",
+              Duration.ZERO,
+              1,
+              "no",
+              true,
+              Optional.empty(),
+              Optional.empty()));
     }
     String mended = YAML.replace("agent: dummy}", "agent: dummy, with: {state: /run/web}}");
 

@@ -98,7 +98,16 @@ final class CoreRequestTest extends HandlerScene {
             AT, new OperatorOverride.Standby(BOB, Optional.empty()), "root@alice", "disk"));
     commit(
         new LedgerEntry.OperationFailed(
-            AT.plusSeconds(1), WEB, BOB, "start", Duration.ZERO, 1, "no", false));
+            AT.plusSeconds(1),
+            WEB,
+            BOB,
+            "start",
+            Duration.ZERO,
+            1,
+            "no",
+            false,
+            Optional.empty(),
+            Optional.empty()));
     handler
         .feed()
         .add(
@@ -243,7 +252,16 @@ final class CoreRequestTest extends HandlerScene {
     for (int i = 0; i < 4; i++) {
       commit(
           new LedgerEntry.OperationFailed(
-              AT.plusSeconds(i), WEB, BOB, "start", Duration.ZERO, 1, "no", false));
+              AT.plusSeconds(i),
+              WEB,
+              BOB,
+              "start",
+              Duration.ZERO,
+              1,
+              "no",
+              false,
+              Optional.empty(),
+              Optional.empty()));
     }
 
     HistoryPage two = history("resource=web&limit=2");

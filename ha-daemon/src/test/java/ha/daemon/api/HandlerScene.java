@@ -143,7 +143,8 @@ public abstract class HandlerScene {
   }
 
   protected ApiView alone() {
-    Waiting waiting = new Waiting(List.of(BOB), AT, "bob is not heard", "start bob");
+    Waiting waiting =
+        new Waiting(List.of(BOB), AT, "bob is not heard", "start bob", Optional.empty());
     return new ApiView(
         AT,
         ALICE,

@@ -64,7 +64,9 @@ final class LastingFailuresTest {
             INTERVAL,
             OcfExitCode.NOT_RUNNING,
             "",
-            false);
+            false,
+            Optional.empty(),
+            Optional.empty());
     ClusterRecord record = ClusterRecord.EMPTY.apply(new Position(Term.NONE, 1), failure);
     IndexedDefinitions indexed = new IndexedDefinitions(Samples.read(YAML).orElseThrow());
     return FailureRules.lasting(ALICE, known, indexed, record, EPOCH);

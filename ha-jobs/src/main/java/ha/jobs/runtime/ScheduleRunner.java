@@ -92,7 +92,9 @@ final class ScheduleRunner {
         new JobRequest(due.request(), false, due.reason()),
         answer -> {
           postponed.remove(due.request());
-          answer.warnings().forEach(text -> LOG.warn("the {}: {}", due.label(), text));
+          if (answer.job().isEmpty()) {
+            answer.warnings().forEach(cause -> LOG.warn("the {} failed: {}", due.label(), cause));
+          }
           request(rest, answer.job().isEmpty() ? several : schedule.perCheck() == PerCheck.ALL);
         },
         error -> {

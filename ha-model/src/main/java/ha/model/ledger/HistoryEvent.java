@@ -12,7 +12,6 @@ import ha.model.message.Described;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * One line of the history. One log entry can cause several, with the same position.
@@ -33,18 +32,6 @@ public record HistoryEvent(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> fields) {
   public HistoryEvent {
     fields = FixedMap.copyOf(fields);
-  }
-
-  /** An event as older versions wrote it. */
-  public HistoryEvent(
-      Position position,
-      Instant at,
-      String text,
-      Optional<ResourceId> resource,
-      Optional<NodeName> node,
-      String author,
-      Optional<Gravity> gravity) {
-    this(position, at, text, resource, node, author, gravity, Optional.empty(), new TreeMap<>());
   }
 
   HistoryEvent withText(String other) {

@@ -187,44 +187,7 @@ public sealed interface LedgerEntry {
       boolean fatal,
       Optional<Instant> retryAt,
       Optional<Integer> streak)
-      implements LedgerEntry {
-    /** A failure without an automatic retry. */
-    public OperationFailed(
-        Instant at,
-        ResourceId resource,
-        NodeName node,
-        String operation,
-        Duration interval,
-        int exitCode,
-        String exitReason,
-        boolean fatal) {
-      this(at, resource, node, operation, interval, exitCode, exitReason, fatal, Optional.empty());
-    }
-
-    /** A failure that is not part of a streak. */
-    public OperationFailed(
-        Instant at,
-        ResourceId resource,
-        NodeName node,
-        String operation,
-        Duration interval,
-        int exitCode,
-        String exitReason,
-        boolean fatal,
-        Optional<Instant> retryAt) {
-      this(
-          at,
-          resource,
-          node,
-          operation,
-          interval,
-          exitCode,
-          exitReason,
-          fatal,
-          retryAt,
-          Optional.empty());
-    }
-  }
+      implements LedgerEntry {}
 
   /**
    * A failure requires fencing that incarnation of the node. It stays in the record until a cleanup

@@ -72,7 +72,7 @@ public final class PrimitiveActions {
     }
     if (current != null && chosen != null && next.isActive() && !r.active.contains(chosen)) {
       String better =
-          graph.places.isOrdered(r, current, chosen)
+          graph.places.isMovedByOverride(r, current, chosen)
               ? "an administrator requested a move of " + r.base()
               : chosen + " is a better node for " + r.base() + " than " + current;
       need(Reason.of("move", current.unavailability().map(Meaning::text).orElse(better)));

@@ -36,18 +36,13 @@ public record ImageLibrary(Definitions definitions, ClusterRecord record) {
         image.added(),
         image.author(),
         copies(image),
-        servers().stream().filter(node -> !image.copies().contains(node)).toList(),
+        definitions.servers().stream().filter(node -> !image.copies().contains(node)).toList(),
         users(image.name()));
-  }
-
-  /** The nodes that store the images. */
-  public List<NodeName> servers() {
-    return definitions.servers();
   }
 
   /** Omits the nodes that have been removed from the cluster. */
   public List<NodeName> copies(LibraryImage image) {
-    return servers().stream().filter(image.copies()::contains).toList();
+    return definitions.servers().stream().filter(image.copies()::contains).toList();
   }
 
   /** The VMs that have the image in their CD drive, or will copy it to a new disk. */

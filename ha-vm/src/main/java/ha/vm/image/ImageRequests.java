@@ -62,7 +62,7 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
       requireSpace(source, request.name(), bytes);
     }
     List<NodeName> others =
-        library().servers().stream().filter(node -> !node.equals(source)).toList();
+        context.definitions().servers().stream().filter(node -> !node.equals(source)).toList();
     Optional<NodeName> peer = others.stream().filter(context.members()::contains).findFirst();
     others.stream()
         .filter(node -> !context.members().contains(node))
@@ -104,10 +104,10 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
       throw Refusal.invalid(
           "the SHA-256 checksum must have 64 hexadecimal digits", "copy it from the download page");
     }
-    if (!library().servers().contains(request.node())) {
+    if (!context.definitions().servers().contains(request.node())) {
       throw Refusal.invalid(
           request.node() + " is not a server, so it stores no images",
-          "add the image on " + Phrases.any(library().servers()));
+          "add the image on " + Phrases.any(context.definitions().servers()));
     }
     if (request.path().isPresent() == request.upload().isPresent()
         || !request.path().stream().allMatch(path -> path.startsWith("/"))) {

@@ -82,7 +82,7 @@ public final class ImageWatch {
   }
 
   private void check(ImageLibrary library, MonoTime now) throws IOException {
-    if (!library.servers().contains(self)) {
+    if (!library.definitions().servers().contains(self)) {
       return;
     }
     ClusterRecord record = library.record();

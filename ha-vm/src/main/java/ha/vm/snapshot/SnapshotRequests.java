@@ -92,6 +92,7 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     SnapshotSpec snapshot = existing(name, volume, request.snapshot()).spec();
     if (request.id().filter(id -> !id.equals(snapshot.id())).isPresent()) {
       throw new Refusal(
+          Kind.CONFLICT,
           VolumeError.NO_SUCH_SNAPSHOT,
           "the snapshot '" + request.snapshot() + "' was replaced after the confirmation",
           Fix.hactl("vm", "snapshot", "list", name));
@@ -182,7 +183,6 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
         .snapshot(name)
         .orElseThrow(() ->
             new Refusal(
-                Kind.NOT_FOUND,
                 VolumeError.NO_SUCH_SNAPSHOT,
                 "%s has no snapshot named '%s'%s"
                     .formatted(vm, name, names.isEmpty() ? "" : "; it has " + Phrases.all(names)),

@@ -260,7 +260,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   }
 
   @Override
-  public void sendHeartbeat(NodeName from, Incarnation incarnation, byte[] payload) {
+  public void beat(NodeName from, Incarnation incarnation, byte[] payload) {
     keys.heard(from, incarnation);
     arrived(from, payload).ifPresent(loop);
   }

@@ -76,7 +76,16 @@ final class RedundancyWarningsTest extends HandlerScene {
       assertThat(problems()).noneMatch(text -> text.startsWith("web"));
       commit(
           new LedgerEntry.OperationFailed(
-              AT, WEB, ALICE, "monitor", Duration.ofSeconds(10), 7, "port 80 is taken", false));
+              AT,
+              WEB,
+              ALICE,
+              "monitor",
+              Duration.ofSeconds(10),
+              7,
+              "port 80 is taken",
+              false,
+              Optional.empty(),
+              Optional.empty()));
     }
     assertThat(problems()).contains("web keeps failing on alice (3 times): port 80 is taken");
   }

@@ -98,7 +98,7 @@ final class VmResizePlannerTest {
     } else if (call.isTo(Endpoints.STATUS)) {
       return VmStatuses.running("alice", List.of("vm1"));
     } else if (call.isTo(Endpoints.MANAGED_VOLUMES)) {
-      return ApiReply.ok(new ManagedVolumeList(List.of(VOLUME)));
+      return ApiReply.ok(new ManagedVolumeList(List.of(VOLUME), List.of()));
     }
     checks.add(call.read(JobRequest.class).request());
     return ApiReply.ok(new JobAnswer(Optional.empty(), "", List.of()));
