@@ -11,6 +11,6 @@ public record BackupHost(ResticRepositories repositories, OwnFiles ownFiles) {
     public Backup collect() throws IOException;
 
     /** The archive is now part of a complete backup. */
-    public void stored(Backup archive) throws IOException;
+    void stored(Backup archive) throws IOException;
   }
 }

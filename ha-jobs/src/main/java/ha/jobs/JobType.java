@@ -162,7 +162,7 @@ public final class JobType<R extends VolumeRequest> {
     return this;
   }
 
-  public Optional<JobPlan> plan(JobDraft draft, VolumeRequest asked) throws Refusal {
+  Optional<JobPlan> plan(JobDraft draft, VolumeRequest asked) throws Refusal {
     if (!draft.context().supports(format)) {
       throw new Refusal(unsupported);
     }

@@ -50,7 +50,7 @@ public final class LeaderHandlers<S> implements StepHandlers {
   }
 
   /** Empty if the step has to wait. */
-  public Optional<List<LedgerEntry>> run(JobAction action, LeaderStep step) throws Refusal {
+  Optional<List<LedgerEntry>> run(JobAction action, LeaderStep step) throws Refusal {
     return Objects.requireNonNull(byAction.get(action)).apply(factory.apply(step));
   }
 }

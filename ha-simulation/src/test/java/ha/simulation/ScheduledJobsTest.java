@@ -1,4 +1,6 @@
 package ha.simulation;
+import ha.model.ledger.ClusterRecord;
+import java.util.function.Predicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,7 +51,7 @@ final class ScheduledJobsTest {
     cluster.pacer.advance(Duration.ofSeconds(30));
 
     awaitJob(cluster, kind, JobState.DONE);
-    awaitJob(cluster, JobKind.TEST_RESTORE, JobState.DONE);
+    advanceUntil(cluster, record -> record.backups().size() == 3 && record.backups().stream().allMatch(status -> status.test().filter(RestoreTestResult::passed).isPresent()));
     VolumeJobsTest.awaitEnd(cluster);
     assertThat(cluster.world.storage().violations()).isEmpty();
     assertThat(cluster.record().jobs()).allMatch(job -> job.author().startsWith("had@"));
@@ -60,15 +62,8 @@ final class ScheduledJobsTest {
             cluster.world.storage().repository().isComplete(status.last().orElseThrow(), 1));
   }
 
-  private static ScriptedCluster awaitJob(ScriptedCluster cluster, JobKind kind, JobState state) {
-    while (cluster.health.leader().isEmpty()
-        || cluster.record().jobs().stream()
-            .noneMatch(job -> job.plan().kind() == kind && job.state() == state)) {
-      assertThat(cluster.world.timeline().now())
-          .as("%s %s", kind, state)
-          .isLessThan(Duration.ofMinutes(45));
-      cluster.pacer.advance(Duration.ofMillis(200));
-    }
-    return cluster;
-  }
+private static ScriptedCluster awaitJob(ScriptedCluster cluster, JobKind kind, JobState state) { advanceUntil(cluster, record -> record.jobs().stream().anyMatch(job -> job.plan().kind() == kind && job.state() == state)); return cluster; }
+
+private static void advanceUntil(ScriptedCluster cluster, Predicate<ClusterRecord> done) {
+ while (cluster.health.leader().isEmpty() || !done.test(cluster.record())) { assertThat(cluster.world.timeline().now()).isLessThan(Duration.ofMinutes(45)); cluster.pacer.advance(Duration.ofMillis(200)); } }
 }

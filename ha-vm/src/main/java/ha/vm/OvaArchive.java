@@ -204,7 +204,7 @@ public final class OvaArchive {
     return member;
   }
 
-  public String text(String name) throws IOException, InvalidVmException {
+  String text(String name) throws IOException, InvalidVmException {
     byte[] bytes = bytes(member(name), MAX_TEXT_BYTES);
     // The bytes FE and FF never occur in UTF-8, so they are the byte order mark of UTF-16.
     boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;

@@ -20,7 +20,7 @@ public record BackupSource(String name, Optional<Integer> disk, Path path, long 
   static final int BLOCK = 4096;
 
   /** A device is read with direct I/O, so that a backup does not fill the page cache. */
-  public FileChannel open() throws IOException {
+  FileChannel open() throws IOException {
     return Files.isRegularFile(path)
         ? FileChannel.open(path, StandardOpenOption.READ)
         : FileChannel.open(path, StandardOpenOption.READ, direct());

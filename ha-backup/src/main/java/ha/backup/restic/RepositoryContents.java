@@ -37,7 +37,7 @@ public final class RepositoryContents {
           .toList();
     }
 
-    public String value(String key) {
+    String value(String key) {
       return values(key).stream().findFirst().orElseThrow(() -> new IllegalArgumentException(key));
     }
   }

@@ -60,7 +60,7 @@ public final class Restic {
 
   @FunctionalInterface
   private interface ResticCall<T> {
-    public T run() throws IOException, InterruptedException;
+    T run() throws IOException, InterruptedException;
   }
 
   private record ResticSummary(

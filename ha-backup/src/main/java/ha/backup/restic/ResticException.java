@@ -78,7 +78,7 @@ public final class ResticException extends IOException {
    *
    * @param ending how the program ended, for output that shows no known cause
    */
-  public static ResticException of(
+  static ResticException of(
       RepositoryAddress repository, String errors, ResticFailure otherwise, String ending) {
     List<String> lines = errors.lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
     boolean locking = errors.contains("unable to create lock") || errors.contains("Save(<lock/");

@@ -345,7 +345,7 @@ final class ImageJobsTest {
     List<HostInventory> hosts = new ArrayList<>();
     for (NodeName node : leader.members) {
       hosts.add(
-          new NodeInventory(host(node), files(node)).inventory(node, List.of(node.value()), query));
+          new NodeInventory(host(), files(node)).inventory(node, List.of(node.value()), query));
     }
     leader.submit(request, false, hosts);
   }
@@ -363,12 +363,12 @@ final class ImageJobsTest {
     NodeName node = job.waitingFor().stream().findFirst().orElse(ALICE);
     if (leader.report(job.stepId(), node, new JobMessages.StepOutcome.StepReady())
         == JobMessages.StepVerdict.PROCEED) {
-      var _ = TestLeader.runStep(node, job, host(node), files(node));
-      leader.report(job.stepId(), node, TestLeader.runStep(node, job, host(node), files(node)));
+      var _ = TestLeader.runStep(node, job, host(), files(node));
+      leader.report(job.stepId(), node, TestLeader.runStep(node, job, host(), files(node)));
     }
   }
 
-  private StorageHost host(NodeName node) {
+  private StorageHost host() {
     Commands local = AgentSettings.nowhere().commands();
     Commands commands =
         (command, deadline) -> {

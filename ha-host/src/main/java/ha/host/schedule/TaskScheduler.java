@@ -43,7 +43,7 @@ public final class TaskScheduler {
   /** One run of a task. An exception is logged, and does not end the repetition. */
   @FunctionalInterface
   public interface Work {
-    public void run() throws InterruptedException;
+    void run() throws InterruptedException;
   }
 
   private static final class Shared {
@@ -148,9 +148,9 @@ public final class TaskScheduler {
   }
 
   private record Repetition(long interval, long due) {
-    public static final Repetition NONE = new Repetition(0, NEVER);
+    static final Repetition NONE = new Repetition(0, NEVER);
 
-    public static Repetition after(long now, long interval) {
+    static Repetition after(long now, long interval) {
       return new Repetition(interval, now - Math.floorMod(now, interval) + interval);
     }
   }

@@ -25,7 +25,7 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
     return new DrbdDevice(tools, volume, Optional.of(disk));
   }
 
-  public ManagedVolume disk() {
+  ManagedVolume disk() {
     return volume.disk(number.orElse(0));
   }
 
@@ -66,7 +66,7 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
   }
 
   /** Only two replicas wait without a limit, because a resynchronization can take any time. */
-  public void await(StorageTools.Check check) throws IOException, InterruptedException {
+  void await(StorageTools.Check check) throws IOException, InterruptedException {
     if (volume.isSingle()) {
       StorageTools.await(
           SINGLE_TIMEOUT, "the replica is not ready; run: hactl volume show " + name(), check);
@@ -186,7 +186,7 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
     admin(role);
   }
 
-  public String name() {
+  String name() {
     return volume.name().value();
   }
 }

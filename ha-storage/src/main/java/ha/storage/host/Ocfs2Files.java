@@ -28,7 +28,7 @@ public final class Ocfs2Files {
   /**
    * After a kernel bug in OCFS2, every user of the file system would otherwise hang for minutes.
    */
-  public static void install(StorageTools tools, ManagedVolume volume)
+  static void install(StorageTools tools, ManagedVolume volume)
       throws IOException, InterruptedException {
     tools.host().write(SYSCTL, "kernel.panic_on_oops = 1\nkernel.panic = 10\n");
     tools.run("sysctl", "-p", SYSCTL);

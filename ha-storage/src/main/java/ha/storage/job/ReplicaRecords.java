@@ -54,7 +54,7 @@ public record ReplicaRecords(JobContext context) {
   }
 
   /** The new replica is the last one. Its mark is lifted when both agents see it in sync. */
-  public List<LedgerEntry> add(Job job, ManagedVolume planned) throws Refusal {
+  List<LedgerEntry> add(Job job, ManagedVolume planned) throws Refusal {
     ResourceId name = planned.name();
     NodeName node = planned.nodes().getLast();
     LeaderStep log = new LeaderStep(context, job);

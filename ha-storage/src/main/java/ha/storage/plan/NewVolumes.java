@@ -109,7 +109,7 @@ public final class NewVolumes {
     }
   }
 
-  public ManagedVolume allocate(
+  ManagedVolume allocate(
       ResourceId name,
       long bytes,
       Optional<VolumeFileSystem> fileSystem,
@@ -139,7 +139,7 @@ public final class NewVolumes {
   }
 
   /** Takes the space that a disk still needs to reach this size. */
-  public ManagedVolume grow(ManagedVolume disk, long bytes) throws Refusal {
+  ManagedVolume grow(ManagedVolume disk, long bytes) throws Refusal {
     long backingBytes = Math.max(disk.backingBytes(), backingBytes(bytes));
     for (ManagedVolume.Backing replica : disk.replicas()) {
       SpaceAllocator space = Objects.requireNonNull(spaces.get(replica.node()));

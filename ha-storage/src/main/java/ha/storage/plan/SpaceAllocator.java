@@ -48,7 +48,7 @@ public final class SpaceAllocator {
    * The size of a backing device: DRBD's metadata needs one bit per 4 KiB, and less than 1 MiB
    * more.
    */
-  public static long backingBytes(long usable, long extent) {
+  static long backingBytes(long usable, long extent) {
     return Math.ceilDiv(usable + usable / 32_000 + MIB, extent) * extent;
   }
 
@@ -56,8 +56,8 @@ public final class SpaceAllocator {
    * {@code known} are the managed volumes. A lost disk hides its volume group, but the name stays
    * taken.
    */
-  public static SpaceAllocator of(
-      HostInventory host, StorageTarget target, List<ManagedVolume> known) throws Refusal {
+  static SpaceAllocator of(HostInventory host, StorageTarget target, List<ManagedVolume> known)
+      throws Refusal {
     Optional<String> path = target.disk(host.node());
     if (path.isEmpty()) {
       return existing(
@@ -171,7 +171,7 @@ public final class SpaceAllocator {
     }
   }
 
-  public long extentBytes() {
+  long extentBytes() {
     return group.extentBytes();
   }
 

@@ -58,7 +58,7 @@ public record VolumeRequests(
         .formatted(volume.name(), volume.nodes().getFirst());
   }
 
-  public JobPlan create(CreateVolume create) throws Refusal {
+  JobPlan create(CreateVolume create) throws Refusal {
     ManagedVolume volume =
         new DiskChanges(preflight)
             .newVolume(

@@ -12,7 +12,7 @@ public final class NewFirmware {
   private NewFirmware() {}
 
   /** Overwrites the start of an unused device. */
-  public static void write(StorageTools tools, FirmwareVolume firmware, String device)
+  static void write(StorageTools tools, FirmwareVolume firmware, String device)
       throws IOException, InterruptedException {
     try (InputStream script =
         Objects.requireNonNull(NewFirmware.class.getResourceAsStream("create-firmware.sh"))) {

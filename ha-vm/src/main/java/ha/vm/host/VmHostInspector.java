@@ -29,7 +29,7 @@ import java.util.TreeMap;
 public record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
   private static final String LIBVIRT = "libvirt-daemon-system";
 
-  public VmHost inspect() throws IOException, InterruptedException {
+  VmHost inspect() throws IOException, InterruptedException {
     boolean dom0 = tools.host().read("/proc/xen/capabilities").orElse("").contains("control_d");
     HypervisorType type = query.hypervisor().orElse(dom0 ? HypervisorType.XEN : HypervisorType.KVM);
     if (type == HypervisorType.KVM && dom0) {

@@ -154,7 +154,7 @@ public record ImageFiles(Path directory, long reservedBytes) {
     Files.deleteIfExists(incoming(fileId));
   }
 
-  public void delete(String name) throws IOException {
+  void delete(String name) throws IOException {
     if (Files.exists(file(name))) {
       PrivateFiles.deleteForGood(file(name));
     }

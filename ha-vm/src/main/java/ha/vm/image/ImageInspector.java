@@ -40,8 +40,7 @@ public record ImageInspector(StorageTools tools, NodeName node) {
   }
 
   /** Reports the file's size, not the virtual disk's. {@code name} determines the format. */
-  public VmHost.InspectedImage inspect(Path file, String name)
-      throws IOException, InterruptedException {
+  VmHost.InspectedImage inspect(Path file, String name) throws IOException, InterruptedException {
     return inspect(file, name, ImageTools.NO_LIMIT);
   }
 

@@ -42,7 +42,7 @@ public record ImageRequests(JobContext context, Preflight preflight, JobDraft dr
   }
 
   /** Empty if no node has anything to do now. */
-  public Optional<JobPlan> plan(VolumeRequest.ImageRequest request) throws Refusal {
+  Optional<JobPlan> plan(VolumeRequest.ImageRequest request) throws Refusal {
 
     context.locks().requireFree(ImageJobs.LOCK, request.name());
     return switch (request) {

@@ -31,8 +31,7 @@ public final class RequestedSpecs {
   private RequestedSpecs() {}
 
   /** {@code former} is the spec of the VM that has used the volume before. */
-  public static VmSpec of(
-      CreateVm request, VmHosts hosts, List<NodeName> nodes, Optional<VmSpec> former)
+  static VmSpec of(CreateVm request, VmHosts hosts, List<NodeName> nodes, Optional<VmSpec> former)
       throws Refusal {
     SortedMap<String, String> values = new TreeMap<>();
     BiConsumer<String, Optional<?>> put =

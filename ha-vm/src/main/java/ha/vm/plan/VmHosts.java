@@ -158,7 +158,7 @@ public final class VmHosts {
         .toList();
   }
 
-  public HypervisorType hypervisor() {
+  HypervisorType hypervisor() {
     return hosts.firstEntry().getValue().hypervisor();
   }
 
@@ -233,7 +233,7 @@ public final class VmHosts {
   }
 
   /** Chooses the node from which the image of a new disk is copied. */
-  public DiskImage image(VmSpec spec, String disk) throws Refusal {
+  DiskImage image(VmSpec spec, String disk) throws Refusal {
     String path = spec.image(disk).orElseThrow();
     List<NodeName> having =
         hosts.keySet().stream()

@@ -18,7 +18,7 @@ public final class VmOptions {
 
   private VmOptions() {}
 
-  public static void check(CreateVm vm) throws Refusal {
+  static void check(CreateVm vm) throws Refusal {
     requireName(vm.name());
     Optional<String> sizes = VmSizes.problem(vm.memoryBytes(), vm.cpus());
     require(sizes.isEmpty(), sizes.orElse(""), VmSizes.EXAMPLE);

@@ -67,7 +67,7 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
     this(draft.context(), new Preflight(draft), draft);
   }
 
-  public JobPlan create(CreateVm request) throws Refusal {
+  JobPlan create(CreateVm request) throws Refusal {
     ResourceId name = request.name();
     VmOptions.check(request);
     VmResource.requireFreeName(context, name);
@@ -111,7 +111,7 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
   }
 
   /** Empty if nothing has to change. */
-  public Optional<JobPlan> plan(VolumeRequest.VmRequest request) throws Refusal {
+  Optional<JobPlan> plan(VolumeRequest.VmRequest request) throws Refusal {
     draft.showConfiguration();
     context.locks().requireFree(VmJobs.LOCK, request.name());
     try {

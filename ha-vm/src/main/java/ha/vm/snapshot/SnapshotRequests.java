@@ -43,7 +43,7 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     this(draft.context(), new Preflight(draft), draft);
   }
 
-  public JobPlan create(CreateSnapshot request) throws Refusal {
+  JobPlan create(CreateSnapshot request) throws Refusal {
     ResourceId vm = request.name();
     String name = request.snapshot();
     if (!NAME.matcher(name).matches()) {

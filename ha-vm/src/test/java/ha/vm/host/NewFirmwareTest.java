@@ -33,8 +33,8 @@ final class NewFirmwareTest {
   @BeforeAll
   static void needsTheTools() {
     assumeTrue(
-        (Stream.of(FirmwarePackage.OVMF, FirmwarePackage.SWTPM_TOOLS)
-                .allMatch(needed -> Files.exists(Path.of(needed.file()))))
+        Stream.of(FirmwarePackage.OVMF, FirmwarePackage.SWTPM_TOOLS)
+                .allMatch(needed -> Files.exists(Path.of(needed.file())))
             || "true".equals(System.getenv("CI")),
         "install ovmf and swtpm-tools");
   }
