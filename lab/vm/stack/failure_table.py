@@ -22,7 +22,7 @@ class Outcome(enum.StrEnum):
 
 
 class Row(NamedTuple):
-    """The role selects the node that runs the VM at that moment, or the other one, so no row needs a migration."""
+    """The role selects the node that runs the VM at that moment, or the other one."""
 
     setup: str
     part: str

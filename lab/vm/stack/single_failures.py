@@ -206,9 +206,19 @@ class Trial:
         self.result.records_on_both_replicas = stock_faults.recover(self.run, is_ready=self.is_ready)
         self.lab.wait(f"{VM} writes and answers", lambda: self.is_steady(MAX_STEADY_GAP + 1), 60, pause=1)
 
+    def leave_fenced_server(self) -> None:
+        """The cluster fences a server for a hanging disk only once a day, and an earlier row may have caused that."""
+        lab, active = self.lab, records.latest(VM).node
+        events = (lab.api(lab.alice, "/v1/history?limit=1000") or {}).get("events", [])
+        if any(event.get("code") == "hanging-disk-fenced" and event["node"] == active for event in events):
+            lab.hactl(lab.alice, f"migrate {VM} --to {layout.other(active)} --yes --timeout 5min", MAX_SLOW_RECOVERY)
+            lab.wait("the VM has moved", lambda: records.latest(VM).node != active and self.is_ready(), 180, pause=2)
+
     def measure(self) -> None:
         lab, result = self.lab, self.result
         lab.wait("the cluster is ready", self.is_ready, 180, pause=2)
+        if (self.row.part, self.row.role) == ("disk-hang", "active"):
+            self.leave_fenced_server()
         active = lab.nodes[records.latest(VM).node]
         idle = lab.nodes[layout.other(active.name)]
         is_third = self.row.part in ("witness", "nas-reboot", "nas-hang")

@@ -51,7 +51,7 @@ final class ScheduledJobsTest {
     cluster.pacer.advance(Duration.ofSeconds(30));
 
     awaitJob(cluster, kind, JobState.DONE);
-    advanceUntil(cluster, record -> record.backups().size() == 3 && record.backups().stream().allMatch(status -> status.test().filter(RestoreTestResult::passed).isPresent()));
+    advanceUntil(cluster, record -> record.backups().size() == 3 && record.backups().stream().allMatch(status -> status.test().filter(test -> test.passed()).isPresent()));
     VolumeJobsTest.awaitEnd(cluster);
     assertThat(cluster.world.storage().violations()).isEmpty();
     assertThat(cluster.record().jobs()).allMatch(job -> job.author().startsWith("had@"));
