@@ -293,7 +293,10 @@ final class RestoreJobsTest {
   }
 
   private static Optional<RestoreTestResult> result(ScriptedCluster cluster) {
-    return cluster.record().backups().stream().findFirst().flatMap(BackupStatus::test);
+    return cluster.record().backups().stream()
+        .filter(status -> status.subject().name().equals(VM.value()))
+        .findFirst()
+        .flatMap(BackupStatus::test);
   }
 
   private static void run(ScriptedCluster cluster, VolumeRequest request) {

@@ -1,6 +1,4 @@
 package ha.simulation;
-import ha.model.ledger.ClusterRecord;
-import java.util.function.Predicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,10 +8,12 @@ import ha.api.job.VolumeRequest.ScheduleVerify;
 import ha.model.ResourceId;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobState;
+import ha.model.ledger.ClusterRecord;
 import ha.model.volume.VerifyState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -51,7 +51,12 @@ final class ScheduledJobsTest {
     cluster.pacer.advance(Duration.ofSeconds(30));
 
     awaitJob(cluster, kind, JobState.DONE);
-    advanceUntil(cluster, record -> record.backups().size() == 3 && record.backups().stream().allMatch(status -> status.test().filter(test -> test.passed()).isPresent()));
+    advanceUntil(
+        cluster,
+        record ->
+            record.backups().size() == 3
+                && record.backups().stream()
+                    .allMatch(status -> status.test().filter(test -> test.passed()).isPresent()));
     VolumeJobsTest.awaitEnd(cluster);
     assertThat(cluster.world.storage().violations()).isEmpty();
     assertThat(cluster.record().jobs()).allMatch(job -> job.author().startsWith("had@"));
@@ -62,8 +67,19 @@ final class ScheduledJobsTest {
             cluster.world.storage().repository().isComplete(status.last().orElseThrow(), 1));
   }
 
-private static ScriptedCluster awaitJob(ScriptedCluster cluster, JobKind kind, JobState state) { advanceUntil(cluster, record -> record.jobs().stream().anyMatch(job -> job.plan().kind() == kind && job.state() == state)); return cluster; }
+  private static ScriptedCluster awaitJob(ScriptedCluster cluster, JobKind kind, JobState state) {
+    advanceUntil(
+        cluster,
+        record ->
+            record.jobs().stream()
+                .anyMatch(job -> job.plan().kind() == kind && job.state() == state));
+    return cluster;
+  }
 
-private static void advanceUntil(ScriptedCluster cluster, Predicate<ClusterRecord> done) {
- while (cluster.health.leader().isEmpty() || !done.test(cluster.record())) { assertThat(cluster.world.timeline().now()).isLessThan(Duration.ofMinutes(45)); cluster.pacer.advance(Duration.ofMillis(200)); } }
+  private static void advanceUntil(ScriptedCluster cluster, Predicate<ClusterRecord> done) {
+    while (cluster.health.leader().isEmpty() || !done.test(cluster.record())) {
+      assertThat(cluster.world.timeline().now()).isLessThan(Duration.ofMinutes(45));
+      cluster.pacer.advance(Duration.ofMillis(200));
+    }
+  }
 }

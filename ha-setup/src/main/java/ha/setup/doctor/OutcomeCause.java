@@ -17,7 +17,8 @@ public enum OutcomeCause {
   DAEMON_RESTARTS(VmOutcome.CONTINUE, "while the daemon restarts"),
   NO_RESTART_GRACE(VmOutcome.RESTART, "because the server is fenced"),
   DAEMON_NOT_RESTARTED(VmOutcome.RESTART, "because the daemon is not a service"),
-  HANGING_DISK_FENCED(VmOutcome.RESTART, "on another server after 'hanging-disk-timeout', at most once a day"),
+  HANGING_DISK_FENCED(
+      VmOutcome.RESTART, "on another server after 'hanging-disk-timeout', at most once a day"),
   LAST_LINK(VmOutcome.RESTART, "if their server is the one that is fenced"),
   FENCE_SHARES_POWER(VmOutcome.WAIT_FOR_PERSON, "because nothing confirms that the server is off"),
   FENCE_FAILED(VmOutcome.WAIT_FOR_PERSON, "because no fencing level works"),
