@@ -1,6 +1,5 @@
 package ha.api;
 
-import ha.api.job.VolumeError;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.message.Fix;

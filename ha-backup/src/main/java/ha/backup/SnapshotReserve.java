@@ -1,8 +1,8 @@
 package ha.backup;
 
 import ha.api.Refusal;
+import ha.api.VolumeError;
 import ha.api.job.HostInventory;
-import ha.api.job.VolumeError;
 import ha.jobs.JobDraft;
 import ha.model.NodeName;
 import ha.model.Sizes;

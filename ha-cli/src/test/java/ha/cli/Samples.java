@@ -151,24 +151,7 @@ final class Samples {
             "goes on by itself when they appear",
             Optional.empty(),
             wayOut);
-    NodeStatus unseen =
-        new NodeStatus(
-            BOB,
-            Standing.UNSEEN,
-            Optional.empty(),
-            Incarnation.UNKNOWN,
-            "",
-            false,
-            false,
-            links(2, LinkState.UNKNOWN, LinkState.UNKNOWN),
-            device(BOB, CheckState.UNCHECKED),
-            Optional.empty(),
-            List.of(),
-            Optional.of("1.0"),
-            Optional.empty(),
-            new TreeMap<>(),
-            Optional.empty(),
-            Optional.empty());
+
     NodeStatus joining =
         new NodeStatus(
             ALICE,
@@ -190,7 +173,7 @@ final class Samples {
     return cluster(
         quorum,
         Optional.empty(),
-        List.of(joining, unseen),
+        List.of(joining, unseenBob()),
         List.of(group("web", unknown("web-ip", "dummy"), unknown("web-server", "process"))),
         List.of(),
         List.of(problem));
@@ -525,6 +508,26 @@ final class Samples {
         List.of(),
         List.of(),
         List.of(members),
+        Optional.empty());
+  }
+
+  private static NodeStatus unseenBob() {
+    return new NodeStatus(
+        BOB,
+        Standing.UNSEEN,
+        Optional.empty(),
+        Incarnation.UNKNOWN,
+        "",
+        false,
+        false,
+        links(2, LinkState.UNKNOWN, LinkState.UNKNOWN),
+        device(BOB, CheckState.UNCHECKED),
+        Optional.empty(),
+        List.of(),
+        Optional.of("1.0"),
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.empty(),
         Optional.empty());
   }
 }

@@ -1,12 +1,12 @@
 package ha.jobs;
 
 import ha.api.Refusal;
+import ha.api.VolumeError;
 import ha.api.job.JobMessages.JobCancel;
 import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.JobMessages.StepReply;
 import ha.api.job.JobMessages.StepReport;
 import ha.api.job.JobMessages.StepVerdict;
-import ha.api.job.VolumeError;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobResult;

@@ -1,7 +1,7 @@
 package ha.jobs;
 
 import ha.api.Refusal;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;

@@ -3,7 +3,7 @@ package ha.backup.restore;
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.VmErrors;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.api.job.VolumeRequest.ChangeVm;
 import ha.api.job.VolumeRequest.RestoreAsNew;
 import ha.host.domain.VmRenderer;

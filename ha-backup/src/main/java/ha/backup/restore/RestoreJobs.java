@@ -1,6 +1,6 @@
 package ha.backup.restore;
 
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.RestoreAsNew;
 import ha.api.job.VolumeRequest.RestoreInPlace;

@@ -2,8 +2,8 @@ package ha.backup.restore;
 
 import ha.api.Refusal;
 import ha.api.ResourceStatus.State;
+import ha.api.VolumeError;
 import ha.api.backup.BackupError;
-import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest.RestoreAsNew;
 import ha.api.job.VolumeRequest.RestoreInPlace;
 import ha.api.job.VolumeRequest.TestRestore;

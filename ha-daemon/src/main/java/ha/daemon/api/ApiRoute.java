@@ -6,7 +6,7 @@ import ha.api.QueryString;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.RequestLimits;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.Lane;

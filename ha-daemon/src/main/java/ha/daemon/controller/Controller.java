@@ -389,12 +389,10 @@ public final class Controller {
         Optional<IndexedDefinitions> before = view.indexed();
         adoptState(view.record(), step);
         if (leadership != null && before.isPresent() && view.isConfigured()) {
-          leadership
-              .entries()
-              .append(
-                  ObsoleteFailures.entries(
-                      before.get(), view.indexed().orElseThrow(), view.record(), step.wall()),
-                  step);
+          var obsolete =
+              ObsoleteFailures.entries(
+                  before.get(), view.indexed().orElseThrow(), view.record(), step.wall());
+          leadership.entries().append(obsolete, step);
         }
       }
       case LedgerEntry.TermBegan e -> {

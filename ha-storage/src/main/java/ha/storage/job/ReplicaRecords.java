@@ -1,7 +1,7 @@
 package ha.storage.job;
 
 import ha.api.Refusal;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.jobs.JobContext;
 import ha.jobs.LeaderStep;
 import ha.model.NodeName;

@@ -2,7 +2,7 @@ package ha.storage.job;
 
 import ha.api.Refusal;
 import ha.api.RequestError;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.jobs.JobContext;
 import ha.model.NodeName;
 import ha.model.Phrases;

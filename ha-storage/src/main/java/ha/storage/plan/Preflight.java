@@ -2,9 +2,9 @@ package ha.storage.plan;
 
 import ha.api.Refusal;
 import ha.api.ResourceStatus;
+import ha.api.VolumeError;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.JobSubmission;
-import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.host.drbd.DrbdDriver;
 import ha.host.lvm.LvmDriver;

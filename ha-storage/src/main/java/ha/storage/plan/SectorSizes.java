@@ -1,8 +1,8 @@
 package ha.storage.plan;
 
 import ha.api.Refusal;
+import ha.api.VolumeError;
 import ha.api.job.HostInventory;
-import ha.api.job.VolumeError;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
 import java.util.List;

@@ -1,7 +1,7 @@
 package ha.storage.plan;
 
 import ha.api.Refusal;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.jobs.JobContext;
 import ha.model.NodeName;
 import ha.model.message.Fix;

@@ -1,10 +1,10 @@
 package ha.storage.plan;
 
 import ha.api.Refusal;
+import ha.api.VolumeError;
 import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InspectedDisk;
 import ha.api.job.HostInventory.VolumeGroup;
-import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.model.Phrases;
 import ha.model.ResourceId;

@@ -1,7 +1,7 @@
 package ha.storage.plan;
 
 import ha.api.ApiError;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.BenchVolumes;
 import ha.api.job.VolumeRequest.CreateVolume;

@@ -1,8 +1,8 @@
 package ha.storage.plan;
 
 import ha.api.Refusal;
+import ha.api.VolumeError;
 import ha.api.job.HostInventory;
-import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.jobs.JobContext;
 import ha.jobs.JobDraft;

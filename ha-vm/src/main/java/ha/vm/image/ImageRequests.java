@@ -2,10 +2,10 @@ package ha.vm.image;
 
 import ha.api.Refusal;
 import ha.api.RequestError;
+import ha.api.VolumeError;
 import ha.api.job.HostInventory;
 import ha.api.job.ImageList;
 import ha.api.job.VmHost;
-import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.jobs.JobContext;
 import ha.jobs.JobDraft;

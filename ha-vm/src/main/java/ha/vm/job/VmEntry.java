@@ -4,7 +4,7 @@ import ha.agents.guest.ConfiguredVm;
 import ha.agents.vm.VmParameters;
 import ha.api.Refusal;
 import ha.api.VmErrors;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.jobs.JobContext;
 import ha.jobs.JobDraft;
 import ha.model.ResourceId;

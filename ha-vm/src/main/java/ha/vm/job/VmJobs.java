@@ -1,6 +1,6 @@
 package ha.vm.job;
 
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.jobs.LockScope;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;

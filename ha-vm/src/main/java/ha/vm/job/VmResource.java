@@ -1,7 +1,7 @@
 package ha.vm.job;
 
 import ha.api.Refusal;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.jobs.JobContext;
 import ha.model.ResourceId;
 import ha.model.message.Fix;

@@ -1,11 +1,11 @@
 package ha.vm.plan;
 
 import ha.api.Refusal;
+import ha.api.VolumeError;
 import ha.api.job.HostInventory;
 import ha.api.job.VmHost;
 import ha.api.job.VmHost.HypervisorFacts;
 import ha.api.job.VmHost.InspectedImage;
-import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest.CheckVmMemory;
 import ha.host.domain.CpuModels;
 import ha.model.NodeName;

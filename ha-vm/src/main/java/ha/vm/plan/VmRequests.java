@@ -5,7 +5,7 @@ import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.ResourceStatus.State;
 import ha.api.VmErrors;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.AdoptVm;
 import ha.api.job.VolumeRequest.ApplyVm;

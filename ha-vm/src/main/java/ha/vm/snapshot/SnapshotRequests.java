@@ -3,7 +3,7 @@ package ha.vm.snapshot;
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.VmErrors;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.api.job.VolumeRequest.CreateSnapshot;
 import ha.api.job.VolumeRequest.RemoveSnapshot;
 import ha.api.job.VolumeRequest.ReportLostSnapshot;

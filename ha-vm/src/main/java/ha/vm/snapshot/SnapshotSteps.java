@@ -2,8 +2,8 @@ package ha.vm.snapshot;
 
 import ha.api.Refusal;
 import ha.api.Replica;
+import ha.api.VolumeError;
 import ha.api.job.HostInventory.VolumeGroup;
-import ha.api.job.VolumeError;
 import ha.jobs.JobContext;
 import ha.model.NodeName;
 import ha.model.Sha256;

@@ -2,7 +2,7 @@ package ha.cli.command.config;
 
 import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.api.job.VolumeRequest.ApplyVm;
 import ha.cli.CommandFailure;
 import ha.cli.Context;

@@ -2,7 +2,7 @@ package ha.cli.command.config;
 
 import ha.api.ApiError.Kind;
 import ha.api.RequestError;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.cli.CommandFailure;
 import ha.cli.command.support.SimilarNames;
 import ha.model.ResourceId;

@@ -8,7 +8,7 @@ import ha.agents.xen.XenDefinition;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.NodeStatus;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.api.job.VolumeRequest.AdoptVm;
 import ha.cli.CommandFailure;
 import ha.cli.Context;

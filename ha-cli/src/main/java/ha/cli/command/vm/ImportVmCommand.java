@@ -1,6 +1,6 @@
 package ha.cli.command.vm;
 
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.cli.CommandFailure;
 import ha.cli.Context;

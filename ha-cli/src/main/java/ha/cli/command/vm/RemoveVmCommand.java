@@ -3,7 +3,7 @@ package ha.cli.command.vm;
 import ha.agents.guest.ConfiguredVm;
 import ha.api.Order;
 import ha.api.PlanSummary;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.api.job.VolumeRequest.RemoveVm;
 import ha.cli.CommandFailure;
 import ha.cli.Consent;

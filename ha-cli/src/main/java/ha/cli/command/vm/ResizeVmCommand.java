@@ -1,9 +1,9 @@
 package ha.cli.command.vm;
 
 import ha.api.Endpoints;
+import ha.api.VolumeError;
 import ha.api.job.VmResizePlan;
 import ha.api.job.VmResizeRequest;
-import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.ChangeVm;
 import ha.cli.CommandFailure;

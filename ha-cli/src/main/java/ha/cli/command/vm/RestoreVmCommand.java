@@ -2,9 +2,9 @@ package ha.cli.command.vm;
 
 import ha.api.ApiError;
 import ha.api.Endpoints;
+import ha.api.VolumeError;
 import ha.api.job.BackupMessages.BackupQuery;
 import ha.api.job.JobMessages.ManagedVolumeList;
-import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest.RestoreAsNew;
 import ha.api.job.VolumeRequest.RestoreInPlace;
 import ha.api.job.VolumeRequest.StorageTarget;

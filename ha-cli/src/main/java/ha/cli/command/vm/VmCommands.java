@@ -1,7 +1,7 @@
 package ha.cli.command.vm;
 
 import ha.api.ClusterStatus;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.ApplyVm;
 import ha.api.job.VolumeRequest.ConvertVm;

@@ -1,7 +1,7 @@
 package ha.cli.command.vm;
 
 import ha.api.ApiError.Kind;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.api.job.VolumeRequest.ChangeVm;
 import ha.cli.CommandFailure;
 import ha.cli.Context;

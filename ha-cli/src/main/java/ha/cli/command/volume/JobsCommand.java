@@ -1,9 +1,9 @@
 package ha.cli.command.volume;
 
 import ha.api.Endpoints;
+import ha.api.VolumeError;
 import ha.api.job.JobMessages.JobCancel;
 import ha.api.job.JobMessages.JobList;
-import ha.api.job.VolumeError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;

@@ -1,7 +1,7 @@
 package ha.cli.command.volume;
 
 import ha.api.Endpoints;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.cli.CommandFailure;
 import ha.cli.Context;

@@ -6,7 +6,7 @@ import ha.api.NodeNeeds;
 import ha.api.PlanSummary;
 import ha.api.Refusal;
 import ha.api.RequestError;
-import ha.api.job.VolumeError;
+import ha.api.VolumeError;
 import ha.daemon.api.replica.OutdatedReplicas;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.PlanSummaries;

@@ -250,14 +250,12 @@ public record StatusBuilder(ApiView situation) {
     situation
         .definitions()
         .ifPresent(d -> all.addAll(new RedundancyWarnings(situation, d).problems()));
-    situation
-        .leading()
-        .ifPresent(l -> {
-          all.addAll(JobWaiting.find(situation.record(), l.members().keySet()));
-          all.addAll(ManagedVolumeProblems.of(situation.record()));
-        });
-    // Another partition may have made newer backups than a node without a leader knows.
-    situation.leading().flatMap(_ -> backups()).ifPresent(b -> all.addAll(b.problems()));
+    if (situation.leading().isPresent()) {
+      all.addAll(JobWaiting.find(situation.record(), situation.leading().get().members().keySet()));
+      all.addAll(ManagedVolumeProblems.of(situation.record()));
+      // Another partition may have made newer backups than a node without a leader knows.
+      backups().ifPresent(b -> all.addAll(b.problems()));
+    }
     all.addAll(SnapshotProblems.of(situation.record(), situation.at()));
     situation.definitions().ifPresent(d -> all.addAll(VmNotApplied.find(situation.record(), d)));
     situation

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.api.VolumeError;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.JobMessages.StepReport;
 import ha.api.job.JobMessages.StepVerdict;
-import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.daemon.api.config.JobFeatures;
 import ha.daemon.runtime.loop.VirtualTasks;

@@ -1,7 +1,6 @@
-package ha.api.job;
+package ha.api;
 
 import ha.api.ApiError.Kind;
-import ha.api.RefusalCode;
 
 /** The codes of refused requests for volumes, VMs and jobs. */
 public enum VolumeError implements RefusalCode {
