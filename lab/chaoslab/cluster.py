@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import math
 import shlex
 import subprocess
 import sys
@@ -135,7 +136,10 @@ class Cluster:
             node.environment["EXTRA_OCF_AGENTS"] = str(HERE / "ocf")
             had.select_build(node, self.old_builds.get(node, self.build))
             if node in self.hosts and self.shape.watchdog:
-                had.add_setting(node, "watchdog", self.lab.add_watchdog(node))
+                # The manual requires 2 s more than the detection timeout, which a round may raise by half.
+                timeout = max(10, math.ceil(1.5 * self.detection) + 2)
+                had.add_setting(node, "watchdog", self.lab.add_watchdog(node, timeout))
+                had.add_setting(node, "watchdog-timeout", f"{timeout}s")
             elif node in self.hosts and self.redfish:
                 self.lab.bmcs[node].start_redfish()
             elif node in self.hosts:
