@@ -120,4 +120,9 @@ final class AddedDeviceTest {
   void randomFaultsCauseNoAdditionalOutage(int seed) {
     assertThat(new PairComparison(seed, Variant.SOUND, false).run().violation()).isEmpty();
   }
+
+  @Test
+  void aServerThatHasReadItsResetMessageDoesNotFenceTheWinner() {
+    assertThat(new PairComparison(730585, Variant.SOUND, false).run().violation()).isEmpty();
+  }
 }

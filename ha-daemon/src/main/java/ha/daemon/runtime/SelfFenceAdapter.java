@@ -13,6 +13,7 @@ import ha.daemon.selffence.WatchdogFacts;
 import ha.daemon.selffence.WatchdogPromise;
 import ha.daemon.selffence.WatchdogSearch;
 import ha.fencing.watchdog.ArmedWatchdog;
+import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -140,6 +141,9 @@ final class SelfFenceAdapter {
               disks.readable(),
               core.fenceOrdered(),
               disks.message()));
+      if (disks.message().isPresent()) {
+        loop.post(new CoreEvent.ForAgreement(new AgreementEvent.ResetMessageRead()));
+      }
       w.resetTime().ifPresent(time -> disks.promise(core.incarnation(), time));
       Optional<String> access = disks.registered().map(ready -> FenceDiskAccess.of(ready).name());
       if (!access.equals(reportedAccess)) {

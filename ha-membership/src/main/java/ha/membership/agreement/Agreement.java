@@ -276,6 +276,7 @@ public final class Agreement {
       case AgreementEvent.LeaveRequested ignored -> state.shutdown.request();
       case AgreementEvent.OwnFenceRequired condemned ->
           state.awaitingFence.begin(condemned.reason());
+      case AgreementEvent.ResetMessageRead _ -> state.twoNodes.awaitReset();
       case AgreementEvent.QuorumForced ordered -> state.twoNodes.quorumForced(ordered);
       case AgreementEvent.TieBreakerReviewed review -> state.tieBreaker.reviewed(review);
       case AgreementEvent.WrittenAloneIsCurrent _ -> state.takeover.writesAreCurrent();

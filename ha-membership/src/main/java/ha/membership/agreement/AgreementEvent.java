@@ -127,6 +127,9 @@ public sealed interface AgreementEvent {
   /** The other nodes must fence this node. */
   record OwnFenceRequired(String reason) implements AgreementEvent {}
 
+  /** A fence disk has a reset message for this node, so its watchdog will reset it. */
+  record ResetMessageRead() implements AgreementEvent {}
+
   /** An administrator forces quorum on one of two nodes, although its state may be outdated. */
   record QuorumForced(String author, String reason) implements AgreementEvent {}
 }

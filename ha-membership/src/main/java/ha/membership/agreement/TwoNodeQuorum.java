@@ -70,6 +70,7 @@ final class TwoNodeQuorum {
   private MonoTime forcedAt;
 
   private boolean failed;
+  private boolean awaitsReset;
 
   /** Only reported: why the last fence since the loss of the peer did not succeed. */
   private Optional<AgreementEvent.FenceFailed> lastFailure = Optional.empty();
@@ -200,6 +201,11 @@ final class TwoNodeQuorum {
   /** This process was paused for longer than a lease, or the cluster has decided to fence it. */
   void skipRound() {
     schedule.skipRound();
+  }
+
+  /** The peer has won the race. Fencing it before the reset would leave no server running. */
+  void awaitReset() {
+    awaitsReset = true;
   }
 
   /** The peer has led a term with only the witness, so this node's state may be old. */
@@ -465,6 +471,7 @@ final class TwoNodeQuorum {
             && !hasEnded(node)
             && !announcedShutdown(node, incarnation)
             && state.canBeMember()
+            && !awaitsReset
             && wouldHaveQuorum();
     if (!want) {
       cancelFence(node + " is back or no longer needs to be fenced");

@@ -9,6 +9,7 @@ import ha.daemon.core.NodeCore;
 import ha.daemon.selffence.NodeWatchdog;
 import ha.daemon.selffence.WatchdogFacts;
 import ha.daemon.selffence.WatchdogPromise;
+import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.definition.Definitions;
@@ -72,6 +73,7 @@ final class SelfFencing {
       diskRead = Optional.of(machine.mono());
       if (disk.hasMessageFor(machine.name(), first)) {
         message = Optional.of("a reset message is on the disk");
+        daemon.deliver(new CoreEvent.ForAgreement(new AgreementEvent.ResetMessageRead()));
       }
       if (watchdog.isRunning()) {
         registered = true;
