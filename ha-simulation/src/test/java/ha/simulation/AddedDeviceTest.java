@@ -125,4 +125,17 @@ final class AddedDeviceTest {
   void aServerThatHasReadItsResetMessageDoesNotFenceTheWinner() {
     assertThat(new PairComparison(730585, Variant.SOUND, false).run().violation()).isEmpty();
   }
+
+  @Test
+  void aServerThatCannotReachTheWitnessRejoinsInItsPlace() {
+    try (var pair = new ServerPair(AddedDevice.WITNESS, 1)) {
+      pair.shutDown(pair.idle);
+      pair.cut(pair.idle, pair.witness());
+      pair.pass(10);
+      pair.boot(pair.idle);
+      pair.pass(60);
+      assertThat(pair.replica(pair.idle).isInSync()).isTrue();
+      pair.assertNeverStopped();
+    }
+  }
 }

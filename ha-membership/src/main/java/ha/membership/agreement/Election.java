@@ -349,11 +349,13 @@ final class Election {
       return withSelf(candidates);
     }
     MembershipRecord membership = state.log.tailMembership();
-    SortedMap<NodeName, Incarnation> sparing =
-        clique(
-            candidates,
-            node ->
-                !membership.isOneOf(node, state.detector.of(node).incarnation, Standing.MEMBER));
+    // A returning server brings the second replica, and an excluded witness is not fenced.
+    Predicate<NodeName> givesWay =
+        state.tieBreaker.peerBesideWitness().isPresent()
+            ? state.electorate()::isWitness
+            : node ->
+                !membership.isOneOf(node, state.detector.of(node).incarnation, Standing.MEMBER);
+    SortedMap<NodeName, Incarnation> sparing = clique(candidates, givesWay);
     return state.hasQuorum(sparing.keySet()) ? sparing : clique(candidates, _ -> false);
   }
 
