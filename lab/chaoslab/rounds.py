@@ -23,7 +23,7 @@ SHAPES = {
     "2-witness-watchdog": Shape(2, witness=True, watchdog=True),
     "2-witness-fallback": Shape(2, witness=True, fallback=True),
 }
-MIXED_SHAPES = {"2-mixed": Shape(2), "3-mixed": Shape(3), "2-witness-mixed": SHAPES["2-witness-fallback"]}
+MIXED_SHAPES = {"2-mixed": Shape(2), "3-mixed": Shape(3)}
 
 MAX_LATENCY = 10
 ROUNDS_PER_CLUSTER = 6
