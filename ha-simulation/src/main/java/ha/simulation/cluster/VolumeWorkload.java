@@ -1,12 +1,14 @@
 package ha.simulation.cluster;
 
+import ha.api.job.HostInventory;
 import ha.api.job.JobMessages;
+import ha.api.job.VmHost;
 import ha.api.job.VolumeRequest;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.vm.DiskImage;
+import ha.model.vm.HypervisorType;
 import ha.model.volume.VolumeFileSystem;
-import ha.simulation.world.SimulatedStorage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,8 +101,48 @@ public enum VolumeWorkload {
     return new JobMessages.JobSubmission(
         new JobMessages.JobRequest(request, false, ""),
         List.of(
-            SimulatedStorage.inventory(pair.getFirst(), "10.0.1.1", List.of()),
-            SimulatedStorage.inventory(pair.getLast(), "10.0.1.2", List.of())),
+            inventory(pair.getFirst(), "10.0.1.1", List.of()),
+            inventory(pair.getLast(), "10.0.1.2", List.of())),
         new TreeMap<>());
+  }
+
+  /** A KVM host with a blank disk. */
+  public static HostInventory inventory(
+      NodeName node, String address, List<HostInventory.VolumeGroup> groups) {
+    VmHost kvm =
+        new VmHost(
+            HypervisorType.KVM,
+            List.of(),
+            Optional.empty(),
+            Optional.of(
+                new VmHost.HypervisorFacts(
+                    List.of(),
+                    "pc-q35-7.2",
+                    List.of("qemu64"),
+                    16 * GIB,
+                    8 * GIB,
+                    0,
+                    List.of(),
+                    Optional.empty(),
+                    List.of())),
+            List.of("br0"),
+            Optional.of(new VmHost.InspectedImage(GIB, Optional.empty())),
+            Optional.empty());
+    return new HostInventory(
+        node,
+        node.value(),
+        List.of(address),
+        List.of(),
+        groups,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Optional.of(new HostInventory.InspectedDisk(100 * GIB, Optional.empty(), Optional.empty())),
+        false,
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.of(kvm),
+        Optional.empty());
   }
 }

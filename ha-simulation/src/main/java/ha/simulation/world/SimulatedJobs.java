@@ -23,6 +23,7 @@ import ha.model.backup.CronTimes;
 import ha.model.job.Job;
 import ha.model.json.Json;
 import ha.policy.options.QuartzCron;
+import ha.simulation.cluster.VolumeWorkload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -80,7 +81,7 @@ final class SimulatedJobs implements JobEnvironment {
         world.machines().stream()
             .filter(host -> host.daemon().isPresent())
             .map(host ->
-                SimulatedStorage.inventory(
+                VolumeWorkload.inventory(
                     host.name(), "10.0.1." + (host.index() + 1), List.of(group)))
             .toList();
     call(

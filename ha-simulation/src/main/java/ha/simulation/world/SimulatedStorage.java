@@ -1,14 +1,11 @@
 package ha.simulation.world;
 
-import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.StepOutcome;
-import ha.api.job.VmHost;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
-import ha.model.vm.HypervisorType;
 import ha.simulation.time.Dice;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,9 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -29,7 +24,6 @@ import java.util.stream.IntStream;
  * harmless: a step never starts before the previous one is done everywhere, nor after a later one.
  */
 public final class SimulatedStorage {
-  private static final long GIB = 1L << 30;
 
   private final Dice dice = new Dice(1);
   private final Map<Job.StepId, Set<NodeName>> done = new HashMap<>();
@@ -168,45 +162,5 @@ public final class SimulatedStorage {
 
   private static int rank(Job job) {
     return job.position() + (job.state() == JobState.ROLLING_BACK ? job.plan().steps().size() : 0);
-  }
-
-  /** A KVM host with a blank disk. */
-  public static HostInventory inventory(
-      NodeName node, String address, List<HostInventory.VolumeGroup> groups) {
-    VmHost kvm =
-        new VmHost(
-            HypervisorType.KVM,
-            List.of(),
-            Optional.empty(),
-            Optional.of(
-                new VmHost.HypervisorFacts(
-                    List.of(),
-                    "pc-q35-7.2",
-                    List.of("qemu64"),
-                    16 * GIB,
-                    8 * GIB,
-                    0,
-                    List.of(),
-                    Optional.empty(),
-                    List.of())),
-            List.of("br0"),
-            Optional.of(new VmHost.InspectedImage(GIB, Optional.empty())),
-            Optional.empty());
-    return new HostInventory(
-        node,
-        node.value(),
-        List.of(address),
-        List.of(),
-        groups,
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        Optional.of(new HostInventory.InspectedDisk(100 * GIB, Optional.empty(), Optional.empty())),
-        false,
-        Optional.empty(),
-        new TreeMap<>(),
-        Optional.of(kvm),
-        Optional.empty());
   }
 }
