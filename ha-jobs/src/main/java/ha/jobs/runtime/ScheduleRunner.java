@@ -70,7 +70,7 @@ final class ScheduleRunner {
       postponed.keySet().retainAll(due.stream().map(DueRequest::request).toList());
       request(due.stream().filter(this::mayTry).toList().iterator(), true);
     } catch (RuntimeException | Error e) {
-      checking.set(false); // A bug must not end the schedule for good.
+      checking.set(false); // The next check must still run after a bug.
       throw e;
     }
   }
