@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The restic snapshots that a prune job deletes. Only complete backups count for the retention. */
-record BackupExpiry(List<String> snapshots, BackupsDeleted result) {
-  static BackupExpiry of(PruneDetail prune, RepositoryContents contents) throws IOException {
+public record BackupExpiry(List<String> snapshots, BackupsDeleted result) {
+  public static BackupExpiry of(PruneDetail prune, RepositoryContents contents) throws IOException {
     if (!contents.isComplete()) {
       throw new IOException(
           "restic cannot read some snapshots, so nothing was deleted; run 'restic check' on the"

@@ -56,6 +56,12 @@ public record JobLocks(JobTypes types, List<Job> jobs) {
         .map(target -> new VmOperation.JobLock(target.name(), job.id()));
   }
 
+  /** The active job that changes this volume, VM or other thing. */
+  public Optional<Job> changer(LockScope scope, Object name) {
+    Claim reading = new Claim(scope, name, Access.READ);
+    return jobs.stream().filter(job -> claims(job).anyMatch(reading::conflictsWith)).findFirst();
+  }
+
   /** The oldest job for which {@code job} waits at its current step. */
   public Optional<Job> blocker(Job job) {
     List<Claim> awaited = claims(job).filter(claim -> claim.isAwaitedBy(job)).toList();

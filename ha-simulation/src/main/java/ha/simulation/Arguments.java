@@ -25,8 +25,7 @@ record Arguments(
     Variant variant,
     boolean variants,
     boolean rough,
-    boolean compare,
-    int threads,
+    boolean compare, boolean year, int threads,
     boolean shrink,
     boolean keepGoing) {
   static final String USAGE =
@@ -37,6 +36,7 @@ record Arguments(
                       [--volume | --vms] [--variant NAME]
              simulate --variants [--seeds N]
              simulate --compare [--seeds N] [--from SEED] [--seed SEED [--trace]]
+             simulate --year [--seeds N] [--from SEED] [--seed SEED]
              simulate --rough [--seeds N] [--from SEED] [--nodes N]
       """;
 
@@ -56,7 +56,7 @@ record Arguments(
     Variant variant = Variant.SOUND;
     boolean variants = false;
     boolean rough = false;
-    boolean compare = false;
+    boolean compare = false; boolean year = false;
     int threads = 2;
     boolean shrink = true;
     boolean keepGoing = false;
@@ -69,7 +69,7 @@ record Arguments(
         case "--vms" -> kind = RunKind.VMS;
         case "--variants" -> variants = true;
         case "--compare" -> compare = true;
-        case "--rough" -> rough = true;
+        case "--year" -> year = true; case "--rough" -> rough = true;
         case "--no-shrink" -> shrink = false;
         case "--keep-going" -> keepGoing = true;
         case "--seeds" -> seeds = number(args, ++i, 1, Long.MAX_VALUE);
@@ -95,9 +95,7 @@ record Arguments(
         variant,
         variants,
         rough,
-        compare,
-        threads,
-        shrink && !compare,
+        compare, year, threads, shrink && !compare && !year,
         keepGoing);
   }
 
@@ -106,7 +104,7 @@ record Arguments(
     return "simulate --seed "
         + seed
         + " --trace"
-        + (compare ? " --compare" : "")
+        + (compare ? " --compare" : "") + (year ? " --year" : "")
         + (witness ? " --witness" : "")
         + (kind == RunKind.SERVICES ? "" : " --" + Spelling.of(kind))
         + (nodes > 0 ? " --nodes " + nodes : "")

@@ -1,7 +1,10 @@
 package ha.simulation;
 
 import ha.simulation.fault.Fault;
+import ha.simulation.oracle.Violation;
 import ha.simulation.world.Weakness;
+import ha.simulation.year.SimulatedYear;
+import ha.simulation.year.SimulatedYear.Incident;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,8 +64,12 @@ final class Campaign {
   }
 
   private static Run play(Arguments arguments, Simulation.Order order) {
-    return arguments.compare()
-        ? new PairComparison(order.seed(), order.variant(), order.traced()).run()
+    if (arguments.year()) {
+      SimulatedYear year = new SimulatedYear(order.seed());
+      Optional<Violation> violation = year.run(365, List.of(Incident.values()));
+      return new Run(order.seed(), 2, violation, 0, 0, year.elapsed(), Duration.ZERO, year.counters(), List.of(), List.of());
+    }
+    return arguments.compare() ? new PairComparison(order.seed(), order.variant(), order.traced()).run()
         : new Simulation(order).run();
   }
 

@@ -66,7 +66,7 @@ public final class RepositoryContents {
     return tags;
   }
 
-  static List<String> manifestTags(BackupManifest manifest) {
+  public static List<String> manifestTags(BackupManifest manifest) {
     StoredBackup summary = StoredBackup.of("", manifest);
     List<String> tags = subjectTags(manifest.subject());
     tags.add(MANIFEST);

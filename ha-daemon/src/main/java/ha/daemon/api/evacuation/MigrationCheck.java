@@ -3,6 +3,7 @@ package ha.daemon.api.evacuation;
 import ha.agents.guest.ConfiguredVm;
 import ha.api.NodeStatus;
 import ha.api.ResourceStatus;
+import ha.daemon.api.config.JobFeatures;
 import ha.daemon.api.replica.CurrentReplicas;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.InstanceStates;
@@ -13,6 +14,7 @@ import ha.daemon.controller.plan.EvacuationGuard;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.daemon.controller.state.FailureRules;
 import ha.daemon.controller.state.NodeReport;
+import ha.jobs.JobLocks;
 import ha.model.NodeName;
 import ha.model.OperationKey;
 import ha.model.Phrases;
@@ -21,6 +23,7 @@ import ha.model.Score;
 import ha.model.definition.Definitions;
 import ha.model.definition.MigrationVolumes;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.job.Job;
 import ha.model.ledger.ClusterUplinks;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
@@ -29,6 +32,7 @@ import ha.model.plan.Plan;
 import ha.model.plan.Reason;
 import ha.model.snapshot.CannotRun;
 import ha.policy.whatif.FailingStarts;
+import ha.storage.plan.VolumeJobs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,9 +55,12 @@ record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Pr
           "it needs 'live-migration: true' and 'operations: {migrate_to: {on-fail: stay}}', so that"
               + " a move cannot restart it");
     }
-    if (Stream.concat(Stream.of(vm.id()), ownVolumes().stream())
-        .anyMatch(id -> view.record().activeJob(id).isPresent())) {
-      return Optional.of("a job is changing it or its volume");
+    JobLocks locks = new JobLocks(JobFeatures.ALL, view.record().jobs());
+    for (ResourceId volume : ownVolumes()) {
+      Optional<Job> job = locks.changer(VolumeJobs.LOCK, volume);
+      if (job.isPresent()) {
+        return Optional.of(job.get().label() + " is changing its volume");
+      }
     }
     return MemoryCapacity.whyUnknown(vm, definitions, view)
         .map(why -> "it is unknown whether it fits on another node, because " + why);

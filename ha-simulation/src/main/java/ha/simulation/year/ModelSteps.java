@@ -1,0 +1,140 @@
+package ha.simulation.year;
+
+import ha.api.job.JobMessages.StepOutcome;
+import ha.backup.BackupExpiry;
+import ha.backup.restic.ResticException;
+import ha.backup.restic.ResticException.ResticFailure;
+import ha.model.NodeName;
+import ha.model.backup.BackupFile;
+import ha.model.backup.BackupManifest;
+import ha.model.job.BackupDetail;
+import ha.model.job.BackupDetail.ManifestStored;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobResult;
+import ha.model.job.PruneDetail;
+import ha.model.job.RestoreTestDetail;
+import ha.model.job.SnapshotFindings;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeSnapshot.SnapshotDisk;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The steps on the servers. Their durations follow from the sizes and the default rates. */
+record ModelSteps(ReferenceCluster cluster, ModelRepository repository, YearOracle oracle) {
+  private static final long MIB = 1 << 20;
+  private static final long LINK_RATE = 100 * MIB;
+
+  /** DRBD's minimum rate, which applies while the guest uses the disk. */
+  private static final long VERIFY_RATE = 20 * MIB;
+
+  Duration duration(Job job) {
+    long bytes = job.plan().volumes().stream().mapToLong(ManagedVolume::bytes).sum();
+    return Duration.ofSeconds(
+        switch (job.step().orElseThrow().action()) {
+          case STORE_DISK -> bytes / LINK_RATE;
+          case VERIFY -> bytes / VERIFY_RATE;
+          case VERIFY_BACKUP -> testedBytes(job) / LINK_RATE;
+          case PRUNE_REPOSITORY -> 1800;
+          case DELETE_BACKUPS, BOOT_BACKUP -> 300;
+          case JobAction _ -> 2;
+        });
+  }
+
+  private long testedBytes(Job job) {
+    return cluster
+        .coverage()
+        .volume(RestoreTestDetail.of(job).orElseThrow().subject())
+        .map(ManagedVolume::bytes)
+        .orElse(MIB);
+  }
+
+  StepOutcome finish(Job job, NodeName node) {
+    try {
+      return new StepOutcome.StepDone(result(job, node));
+    } catch (IOException e) {
+      return new StepOutcome.StepFailed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private JobResult result(Job job, NodeName node) throws IOException {
+    return switch (job.step().orElseThrow().action()) {
+      case CREATE_SNAPSHOT -> {
+        oracle.snapshotTaken(job, node);
+        yield JobResult.of(
+            new SnapshotFindings.SnapshotCreated(job.changed(), List.of(new SnapshotDisk(0, MIB))));
+      }
+      case CHECK_REPOSITORY, STORE_DISK, PRUNE_REPOSITORY -> {
+        requireWritable();
+        yield JobResult.NONE;
+      }
+      case STORE_MANIFEST -> store(job, node, SnapshotFindings.taken(job).created());
+      case STORE_CLUSTER_FILES -> store(job, node, job.changed());
+      case DELETE_BACKUPS -> delete(job);
+      case VERIFY_BACKUP -> {
+        requirePresent();
+        requireIntact(repository.isRestorable(RestoreTestDetail.of(job).orElseThrow().backup()));
+        yield JobResult.NONE;
+      }
+      case VERIFY -> {
+        if (cluster.members.size() < 2 || !cluster.stale.isEmpty()) {
+          throw new IOException("the replicas are not connected and in sync");
+        }
+        oracle.verified(job.plan().volumes().getFirst().name());
+        yield new JobResult(Optional.of(0L), List.of(), List.of());
+      }
+      case JobAction _ -> JobResult.NONE;
+    };
+  }
+
+  private void requirePresent() throws IOException {
+    if (repository.absent) {
+      throw new ResticException(ResticFailure.UNREACHABLE, "the repository is unreachable");
+    }
+  }
+
+  private void requireWritable() throws IOException {
+    requirePresent();
+    if (repository.full) {
+      throw new ResticException(ResticFailure.FULL, "the repository is full");
+    }
+  }
+
+  private void requireIntact(boolean intact) throws IOException {
+    if (!intact) {
+      repository.damageReported = true;
+      throw new ResticException(ResticFailure.DAMAGED, "the repository is damaged");
+    }
+  }
+
+  private JobResult store(Job job, NodeName node, Instant at) throws IOException {
+    requireWritable();
+    BackupDetail backup = job.plan().detail(BackupDetail.class).orElseThrow();
+    BackupManifest manifest =
+        new BackupManifest(
+            BackupManifest.FORMAT,
+            backup.cluster(),
+            backup.subject(),
+            at,
+            node,
+            true,
+            Optional.empty(),
+            Optional.empty(),
+            List.of(new BackupFile("root.raw", Optional.of(0), "disk-" + job.id(), MIB, "", MIB)),
+            List.of());
+    return JobResult.of(
+        new ManifestStored(repository.store("backup-" + job.id(), manifest, cluster.now)));
+  }
+
+  private JobResult delete(Job job) throws IOException {
+    requireWritable();
+    PruneDetail prune = job.plan().detail(PruneDetail.class).orElseThrow();
+    BackupExpiry expiry = BackupExpiry.of(prune, repository.contents());
+    oracle.deleting(expiry.snapshots());
+    repository.forget(expiry.snapshots());
+    return JobResult.of(expiry.result());
+  }
+}

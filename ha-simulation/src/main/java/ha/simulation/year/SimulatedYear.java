@@ -1,0 +1,172 @@
+package ha.simulation.year;
+
+import ha.api.Refusal;
+import ha.api.job.VolumeRequest;
+import ha.api.job.VolumeRequest.ChangeVm;
+import ha.api.job.VolumeRequest.CreateSnapshot;
+import ha.api.job.VolumeRequest.RemoveSnapshot;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.job.Job;
+import ha.model.job.JobState;
+import ha.model.key.Spelling;
+import ha.simulation.fault.Injector;
+import ha.simulation.oracle.Violation;
+import ha.simulation.time.Dice;
+import ha.simulation.world.Counters;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Runs the jobs of the {@link ReferenceCluster} with all schedules, and an incident every few days.
+ */
+public final class SimulatedYear {
+  /** The events between which the cluster runs undisturbed. */
+  public enum Incident {
+    PATCH_DAY,
+    SERVER_FAILURE,
+    LOST_UPLINK,
+    CLOCK_AHEAD,
+    CLOCK_BEHIND,
+    FULL_NAS,
+    ABSENT_NAS,
+    DAMAGED_DATA,
+    SNAPSHOT,
+    LARGER_DISK
+  }
+
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  private final Dice dice;
+  private final Counters counters = new Counters();
+  private final ReferenceCluster cluster = new ReferenceCluster();
+  private final ModelRepository repository;
+  private final YearOracle oracle;
+  private final ModelJobs jobs;
+  private Instant nextCheck = ReferenceCluster.START;
+
+  public SimulatedYear(long seed) {
+    dice = new Dice(seed);
+    repository = new ModelRepository(dice.split());
+    oracle = new YearOracle(cluster, repository);
+    jobs = new ModelJobs(cluster, new ModelSteps(cluster, repository, oracle), counters);
+  }
+
+  /** Returns the first violation. */
+  public Optional<Violation> run(int days, List<Incident> incidents) {
+    cluster.reportReplicas();
+    while (elapsed().toDays() < days && oracle.violations.isEmpty()) {
+      pass(hours(24, 10 * 24));
+      if (!incidents.isEmpty()) {
+        Incident incident = dice.pick(incidents);
+        counters.count(Injector.COUNTER_PREFIX + Spelling.of(incident));
+        play(incident);
+      }
+    }
+    return oracle.violations.stream().findFirst();
+  }
+
+  public Duration elapsed() {
+    return Duration.between(ReferenceCluster.START, cluster.now);
+  }
+
+  public Counters counters() {
+    return counters;
+  }
+
+  private void play(Incident incident) {
+    ResourceId vm = dice.chance(0.3) ? ReferenceCluster.VMS.getFirst() : dice.pick(ReferenceCluster.VMS);
+    switch (incident) {
+      case PATCH_DAY ->
+          ReferenceCluster.SERVERS.forEach(node -> lose(node, Duration.ofMinutes(20), HOUR));
+      case SERVER_FAILURE -> lose(dice.pick(ReferenceCluster.SERVERS), hours(1, 96), hours(1, 14));
+      case LOST_UPLINK -> ReferenceCluster.VMS.forEach(oracle::requireMovable);
+      case CLOCK_AHEAD -> setClock(Duration.ofDays(dice.between(1, 400)));
+      case CLOCK_BEHIND -> setClock(Duration.ofDays(-dice.between(1, 400)));
+      case FULL_NAS -> {
+        repository.full = true;
+        passDisturbed(hours(2, 96));
+        repository.full = false;
+      }
+      case ABSENT_NAS -> {
+        repository.absent = true;
+        passDisturbed(hours(2, 96));
+        repository.absent = false;
+      }
+      case DAMAGED_DATA -> repository.damage(vm.value());
+      case SNAPSHOT -> {
+        request(new CreateSnapshot(vm, "before-update"));
+        pass(hours(1, 24));
+        request(new RemoveSnapshot(vm, "before-update"));
+      }
+      case LARGER_DISK -> {
+        long gib = cluster.record().volume(ReferenceCluster.volumeOf(vm)).orElseThrow().bytes() >> 30;
+        request(ChangeVm.of(vm, Map.of("disks.root.size", (gib + 1) + "G"), List.of()));
+        oracle.disturbed();
+      }
+    }
+  }
+
+  private Duration hours(int minimum, int maximum) {
+    return Duration.ofMinutes(dice.between(60L * minimum, 60L * maximum));
+  }
+
+  private void lose(NodeName node, Duration absence, Duration resynchronization) {
+    cluster.members.remove(node);
+    cluster.stale.add(node);
+    cluster.reportReplicas();
+    passDisturbed(absence);
+    cluster.members.add(node);
+    cluster.reportReplicas();
+    passDisturbed(resynchronization);
+    cluster.stale.remove(node);
+    cluster.reportReplicas();
+  }
+
+  private void setClock(Duration skew) {
+    cluster.skew = skew;
+    passDisturbed(hours(2, 48));
+    cluster.skew = Duration.ZERO;
+  }
+
+  /** No scheduled job may refuse a person's request, or delay it for long. */
+  private void request(VolumeRequest request) {
+    try {
+      long id = cluster.submit(request, ReferenceCluster.OWNER).job().orElseThrow().id();
+      Instant deadline = cluster.now.plus(HOUR);
+      while (cluster.record().job(id).orElseThrow().state().isActive() && cluster.now.isBefore(deadline)) {
+        jobs.advance();
+      }
+      Job job = cluster.record().job(id).orElseThrow();
+      if (job.state() != JobState.DONE) {
+        oracle.report("S18", job.label() + " is " + job.state().text() + ": " + job.cause());
+      }
+    } catch (Refusal e) {
+      oracle.report("S18", request + " was refused: " + e.getMessage());
+    }
+  }
+
+  private void passDisturbed(Duration time) {
+    pass(time, oracle::disturbed);
+  }
+
+  private void pass(Duration time) {
+    pass(time, () -> {});
+  }
+
+  private void pass(Duration time, Runnable eachEvent) {
+    Instant end = cluster.now.plus(time);
+    while (cluster.now.isBefore(end) && oracle.violations.isEmpty()) {
+      jobs.advance();
+      eachEvent.run();
+      if (!cluster.now.isBefore(nextCheck)) {
+        nextCheck = cluster.now.truncatedTo(ChronoUnit.HOURS).plus(HOUR);
+        oracle.check();
+      }
+    }
+  }
+}
