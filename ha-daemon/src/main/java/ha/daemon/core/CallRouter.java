@@ -1,6 +1,8 @@
 package ha.daemon.core;
 
 import ha.api.ApiError;
+import ha.api.Endpoint;
+import ha.api.RequestError;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.api.Routes;
 import ha.daemon.api.view.ApiView;
@@ -11,6 +13,7 @@ import ha.daemon.controller.event.CoreEffect;
 import ha.membership.agreement.Agreement;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.message.Fix;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,12 +29,15 @@ record CallRouter(
   boolean divert(OpenCalls.Origin origin, ApiCall call, MonoTime now, List<CoreEffect> out) {
     NodeName cameIn = origin.from().orElse(self);
     boolean witness = agreement.isWitness(cameIn);
-    Optional<ApiError> refusal = origin.refusal(call, cameIn, witness, controller.definitions());
+    Optional<NodeName> asked = Routes.answeringNode(call);
+    Optional<ApiError> refusal =
+        origin
+            .refusal(call, cameIn, witness, controller.definitions())
+            .or(() -> asked.isEmpty() ? outdated(origin, call) : Optional.empty());
     if (refusal.isPresent()) {
       calls.answer(calls.register(origin), ApiReply.failed(refusal.get()), out);
       return true;
     }
-    Optional<NodeName> asked = Routes.answeringNode(call);
     if (asked.equals(Optional.of(self))) {
       long number = calls.register(origin);
       ApiHandler.maintenanceRefusal(call, situation)
@@ -54,5 +60,22 @@ record CallRouter(
       return true;
     }
     return false;
+  }
+
+  /**
+   * Only a member forwards a change to the leader. A repaired link delivers it even after its
+   * sender has left the term and reported a failure, and it could then overwrite newer changes
+   * (S4).
+   */
+  private Optional<ApiError> outdated(OpenCalls.Origin origin, ApiCall call) {
+    return origin
+        .from()
+        .filter(_ -> controller.isLeading() && !call.method().equals(Endpoint.Method.GET.name()))
+        .filter(sender -> !agreement.view().members().containsKey(sender))
+        .map(sender ->
+            ApiError.of(
+                RequestError.LEADER_CHANGED,
+                sender + " lost its leader before the request arrived, so nothing was changed",
+                Fix.advice("repeat the command")));
   }
 }
