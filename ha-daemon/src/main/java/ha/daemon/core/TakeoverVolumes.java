@@ -61,15 +61,20 @@ public record TakeoverVolumes(
   }
 
   @Override
-  public List<ResourceId> suspended(List<ResourceId> volumes) {
+  public List<ResourceId> withoutPeer(List<ResourceId> volumes) {
     var reported = Map.of(self, controller.attributes());
     return volumes.stream()
         .filter(volume ->
             Replica.of(reported, volume, self)
-                .filter(own ->
-                    own.isPrimary() && own.isUpToDate() && own.suspended().contains("fencing"))
+                .filter(own -> own.isPrimary() && own.isUpToDate() && hasLostPeer(own))
                 .isPresent())
         .toList();
+  }
+
+  /** DRBD does not suspend the writes if the peer has disconnected cleanly, as in standby. */
+  private static boolean hasLostPeer(Replica own) {
+    return own.suspended().contains("fencing")
+        || own.peers().stream().noneMatch(Replica.Peer::isConnected);
   }
 
   @Override

@@ -27,8 +27,8 @@ public interface TakeoverPolicy {
   /** The peer's volumes and the shortest window, if any of the pending entries are committed. */
   Optional<SoleWrites> ofPeer(NodeName peer, List<LogEntry> pending, Fallback tolerated);
 
-  /** Selects the up-to-date local Primaries that wait only for the fencing of their peer. */
-  List<ResourceId> suspended(List<ResourceId> volumes);
+  /** Selects the up-to-date local Primaries that have lost their peer. */
+  List<ResourceId> withoutPeer(List<ResourceId> volumes);
 
   /** The up-to-date local Primaries that do not reconnect before their peer has rejoined. */
   List<ResourceId> disconnectedPrimaries();

@@ -186,7 +186,7 @@ final class TakeoverRight {
     if (policy == null || state.meta.writtenAlone().containsAll(allowed)) {
       return;
     }
-    TreeSet<ResourceId> volumes = new TreeSet<>(policy.suspended(allowed));
+    TreeSet<ResourceId> volumes = new TreeSet<>(policy.withoutPeer(allowed));
     if (!state.meta.writtenAlone().containsAll(volumes)) {
       String text =
           "The takeover window of %s has ended. This node resumes the writes to %s alone."

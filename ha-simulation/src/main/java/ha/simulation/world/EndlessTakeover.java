@@ -21,8 +21,8 @@ record EndlessTakeover(TakeoverPolicy sound) implements TakeoverPolicy {
   }
 
   @Override
-  public List<ResourceId> suspended(List<ResourceId> volumes) {
-    return sound.suspended(volumes);
+  public List<ResourceId> withoutPeer(List<ResourceId> volumes) {
+    return sound.withoutPeer(volumes);
   }
 
   @Override
