@@ -11,6 +11,8 @@ import ha.daemon.api.status.NodeProblems;
 import ha.daemon.api.view.QuorumProblems;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.HostProblem;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.json.Json;
@@ -43,6 +45,48 @@ final class LastServerTest {
           .isEqualTo(syncMillis > 3000);
       pair.witness().setDiskDelay(Duration.ZERO);
       pair.awaitHealth();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aWitnessWithABadDiskDropsOutBeforeItIsNeeded(boolean full) {
+    try (var pair = new ServerPair(AddedDevice.WITNESS, 1)) {
+      pair.pass(30);
+      pair.witness().setDiskFull(full);
+      var problem = new HostProblem("no space", "none", "run this script");
+      pair.witness()
+          .daemon()
+          .orElseThrow()
+          .deliver(
+              new CoreEvent.AttributeSet(
+                  HostProblem.Kind.STATE_DISK.attribute(), Optional.of(problem.write())));
+      pair.pass(90);
+      if (!full) {
+        assertThat(Json.text(pair.problems(pair.active)))
+            .contains("the state directory is nearly full")
+            .doesNotContain("run this script");
+      }
+      pair.idle.freeze(FOREVER);
+      pair.pass(90);
+      pair.assertNeverStopped();
+    }
+  }
+
+  @Test
+  void aServerWhosePeerWasInStandbyRestartsItsCrashedVm() {
+    try (var pair = new ServerPair(AddedDevice.NONE, 1)) {
+      pair.order(pair.active, new Order.StandbyOrder(pair.idle.name(), true, Optional.empty(), ""));
+      pair.pass(30);
+      pair.loseMains(pair.idle);
+      pair.pass(70);
+      pair.assertNeverStopped();
+      pair.active.kill("web");
+      pair.pass(30);
+      assertThat(pair.writers()).containsExactly(pair.active);
+      pair.boot(pair.idle);
+      pair.pass(90);
+      assertThat(pair.writers()).containsExactly(pair.active);
     }
   }
 

@@ -11,6 +11,7 @@ import ha.daemon.call.ApiCall;
 import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.ControllerMessage.Change;
 import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.HostProblem;
 import ha.daemon.controller.state.NodeReport;
 import ha.membership.agreement.Agreement;
 import ha.membership.agreement.AgreementEvent;
@@ -33,6 +34,16 @@ import java.util.TreeMap;
 final class WitnessFilter {
   /** The attributes that a witness may set. They are only displayed and affect no plan. */
   private static final Set<String> ATTRIBUTES = Set.of(FormerEnd.ATTRIBUTE, ApiView.INSTALLED);
+
+  private static final String STATE_DISK = HostProblem.Kind.STATE_DISK.attribute();
+
+  /** Replaces the witness's own text, whose advice an administrator might follow. */
+  private static final String DISK_PROBLEM =
+      new HostProblem(
+              "the state directory is nearly full or cannot be written",
+              "the servers continue without the witness if it cannot store the cluster state",
+              "read the cause on the witness: journalctl -u had")
+          .write();
 
   private WitnessFilter() {}
 
@@ -92,6 +103,9 @@ final class WitnessFilter {
       NodeReport said = NodeReport.of(text);
       SortedMap<String, String> attributes = new TreeMap<>(said.attributes());
       attributes.keySet().retainAll(ATTRIBUTES);
+      if (said.attributes().containsKey(STATE_DISK)) {
+        attributes.put(STATE_DISK, DISK_PROBLEM);
+      }
       return JsonText.of(
           new NodeReport(
               said.version(), List.of(), List.of(), attributes, said.leaving(), List.of()));
@@ -121,6 +135,8 @@ final class WitnessFilter {
     return switch (change) {
       case Change.LeaveAsked _ -> change;
       case Change.AttributeSet set when ATTRIBUTES.contains(set.attribute()) -> change;
+      case Change.AttributeSet set when set.attribute().equals(STATE_DISK) ->
+          new Change.AttributeSet(set.version(), STATE_DISK, set.value().map(_ -> DISK_PROBLEM));
       case Change.AttributeSet _,
           Change.AttributeOrdered _,
           Change.OperationEnded _,

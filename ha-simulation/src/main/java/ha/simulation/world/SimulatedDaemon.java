@@ -258,7 +258,7 @@ public final class SimulatedDaemon {
     world.timeline().after(delay, () -> post(what));
   }
 
-  void deliver(CoreEvent event) {
+  public void deliver(CoreEvent event) {
     post(() -> step(event));
   }
 

@@ -261,6 +261,10 @@ public final class Leadership {
           attributes.watchdog(view.record(), from, c.value(), step);
       case Change.AttributeSet c -> {
         attributes.record(view.record(), from, c.attribute(), c.value(), step);
+        if (c.value().isPresent() && view.definitions().witnesses().contains(from)) {
+          attributes.testWitnessDisk(from, c.attribute(), step);
+        }
+
         // Replan now, so that the next probe result does not allow a start on that node.
         dirty |= CannotRun.isAttribute(c.attribute());
       }

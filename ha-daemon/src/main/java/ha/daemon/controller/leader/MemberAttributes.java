@@ -38,6 +38,18 @@ record MemberAttributes(SortedMap<NodeName, MemberState> members, PendingEntries
     }
   }
 
+  /**
+   * Writes an entry that changes nothing if a witness reports a disk problem. A witness that cannot
+   * store it drops out now, while both servers can suspend it, instead of during a failover.
+   */
+  void testWitnessDisk(NodeName witness, String name, Step step) {
+    if (name.equals(HostProblem.Kind.STATE_DISK.attribute())) {
+      entries.append(
+          new LedgerEntry.AttributeChanged(step.wall(), witness, name, Optional.empty(), "agent"),
+          step);
+    }
+  }
+
   void watchdog(ClusterRecord record, NodeName node, Optional<String> value, Step step) {
     MemberState member = members.get(node);
     Optional<Duration> within = value.flatMap(WatchdogReport::read);
