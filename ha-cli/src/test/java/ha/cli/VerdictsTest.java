@@ -2,11 +2,13 @@ package ha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderAccepted;
 import ha.api.Queries;
+import ha.api.RequestError;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.Kind;
 import ha.api.ResourceStatus.State;
@@ -15,6 +17,7 @@ import ha.model.Role;
 import ha.model.Score;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride;
+import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.Standing;
 import java.time.Instant;
 import java.util.List;
@@ -219,6 +222,39 @@ class VerdictsTest extends CommandTest {
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(orders()).containsExactly(new Order.FenceConfirmOrder(Samples.BOB, "burnt"));
     assertThat(daemon().received(Queries.OfProgress.class)).isEmpty();
+  }
+
+  @Test
+  void oneOfTwoServersBesideAWitnessFencesWithoutALeader() {
+    ClusterStatus s = Samples.noQuorum();
+    clusterIs(
+        new ClusterStatus(
+            s.at(),
+            s.cluster(),
+            s.answeredBy(),
+            s.leader(),
+            s.term(),
+            s.quorum(),
+            s.revision(),
+            s.lastChange(),
+            s.maintenance(),
+            s.settled(),
+            s.nodes(),
+            List.of(Samples.ALICE),
+            s.resources(),
+            s.overrides(),
+            s.problems(),
+            s.detection(),
+            s.down(),
+            s.failover(),
+            s.backups()));
+    daemon()
+        .fail(Endpoints.PREVIEW, ApiError.of(RequestError.NO_LEADER, "the cluster has no leader"));
+
+    Run run = run().hactl("fence", "now", "bob", "--off", "--yes", "--reason", "hangs");
+
+    assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.OK);
+    assertThat(orders()).containsExactly(new Order.FenceOrder(Samples.BOB, FenceMode.OFF, "hangs"));
   }
 
   @Test

@@ -2,12 +2,17 @@ package ha.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.Endpoints;
 import ha.api.Order;
+import ha.api.WhatIfRequest;
 import ha.daemon.api.view.QuorumProblems;
+import ha.daemon.call.ApiReply;
 import ha.model.DeviceId;
+import ha.model.json.Json;
 import ha.simulation.cluster.VolumeWorkload;
 import ha.simulation.world.Machine;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +45,23 @@ final class AddedDeviceTest {
       pair.split();
       pair.pass(80);
       pair.assertNeverStopped();
+    }
+  }
+
+  @Test
+  void theFailoverIsPredictedWithoutTheVoteOfASuspendedWitness() {
+    try (var pair = new ServerPair(AddedDevice.WITNESS, 1)) {
+      pair.witness().breakDown();
+      pair.pass(15);
+
+      ApiReply prediction =
+          pair.call(
+              pair.active,
+              Endpoints.WHAT_IF,
+              Json.text(new WhatIfRequest(List.of(pair.active.name()))));
+
+      assertThat(prediction.succeeded()).as(prediction.body()).isTrue();
+      assertThat(prediction.body()).doesNotContain("votes are left");
     }
   }
 

@@ -46,6 +46,13 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
   }
 
   /**
+   * The voters of a status that reports this total, which omits the vote of a suspended witness.
+   */
+  public Electorate withTotal(long reported) {
+    return reported < votesOfAll() ? withoutWitnessVote() : this;
+  }
+
+  /**
    * Returns a copy in which the witness of two servers has no vote. Other clusters are unchanged.
    */
   public Electorate withoutWitnessVote() {

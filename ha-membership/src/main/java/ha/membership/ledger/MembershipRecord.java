@@ -93,6 +93,7 @@ public record MembershipRecord(
           LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
           LedgerEntry.BackupChanged _,
+          LedgerEntry.RepositoryChanged _,
           LedgerEntry.VmChanged _,
           LedgerEntry.ImageChanged _,
           LedgerEntry.VolumeChanged _ ->

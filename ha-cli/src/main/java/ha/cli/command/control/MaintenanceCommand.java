@@ -2,11 +2,14 @@ package ha.cli.command.control;
 
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
+import ha.api.Endpoints;
 import ha.api.NodeStatus;
 import ha.api.Order;
+import ha.api.Queries;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
+import ha.cli.Session;
 import ha.cli.command.support.RequestOptions;
 import ha.cli.command.support.RequestRunner;
 import ha.cli.command.support.SimilarNames;
@@ -15,7 +18,10 @@ import ha.cli.command.support.Verdict;
 import ha.cli.status.StatusLookup;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.DeviceTrait;
+import ha.model.definition.PairTopology;
 import ha.model.message.Fix;
+import ha.model.yaml.YamlReader;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -68,8 +74,26 @@ public final class MaintenanceCommand implements Callable<Integer> {
         new Order.MaintenanceOrder(
             target.node(), target.resource(), on, until.moment(context), options.reason()),
         on
-            ? Verdict.settled(what + " is in maintenance mode")
+            ? Verdict.settled(
+                what
+                    + " is in maintenance mode"
+                    + (name.isEmpty() ? armedWatchdogs(runner.session()) : ""))
             : status -> handsOn(status, target, what));
+  }
+
+  /** An administrator may be about to work on the switch. */
+  private static String armedWatchdogs(Session session) {
+    return session
+        .attempt(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()))
+        .done()
+        .flatMap(revision -> YamlReader.definitionsIn("configuration", revision.yaml()))
+        .filter(definitions -> !PairTopology.canSuspendTieBreaker(definitions))
+        .filter(definitions ->
+            definitions.fenceDevices().values().stream()
+                .anyMatch(device -> device.has(DeviceTrait.SELF_FENCING)))
+        .map(_ ->
+            ". The watchdogs stay armed, so a server that loses its network can still be reset")
+        .orElse("");
   }
 
   private static boolean isSwitch(String word) {

@@ -264,7 +264,7 @@ public record FenceCommands(Context context) {
           Verdict.fenced(
               node, status.node(node).map(NodeStatus::incarnation).orElse(Incarnation.UNKNOWN));
       return status.leader().isEmpty()
-              && status.nodes().size() == 2
+              && status.nodes().size() - status.witnesses().size() == 2
               && (options.yes() || runner.canAsk())
           ? withoutLeader(runner, order, fenced)
           : runner.runDisruptive(order, "Fence " + node + " now?", fenced);

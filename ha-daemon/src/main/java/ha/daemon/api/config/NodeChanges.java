@@ -98,9 +98,12 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
     Electorate before = Electorate.of(now);
     Electorate after = Electorate.of(next);
     // With a suspended witness, the quorum of the only server depends on its last-man record.
-    boolean suspended = situation.quorum().total() < before.votesOfAll();
     List<NodeName> servers =
-        here.stream().filter(node -> !suspended || !before.isWitness(node)).toList();
+        here.stream()
+            .filter(node ->
+                !before.isWitness(node)
+                    || before.withTotal(situation.quorum().total()).equals(before))
+            .toList();
     if (servers.size() == 1 && before.otherBesideWitness(servers.getFirst()).isPresent()) {
       requireSurvivorKeepsQuorum(
           before.otherServer(servers.getFirst()).equals(after.otherServer(servers.getFirst()))

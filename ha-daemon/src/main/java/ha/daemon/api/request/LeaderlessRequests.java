@@ -65,11 +65,10 @@ public record LeaderlessRequests(ApiView situation, String author) {
         && onlyOtherVoter(view).equals(Optional.of(node));
   }
 
-  /** The total leaves out the vote of a suspended witness. */
   private static Optional<NodeName> onlyOtherVoter(ApiView view) {
     return view.definitions()
         .map(Electorate::of)
-        .map(all -> view.quorum().total() < all.votesOfAll() ? all.withoutWitnessVote() : all)
+        .map(all -> all.withTotal(view.quorum().total()))
         .flatMap(voters -> voters.otherOfTwo(view.self()));
   }
 

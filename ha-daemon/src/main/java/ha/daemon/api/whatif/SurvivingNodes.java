@@ -8,6 +8,7 @@ import ha.daemon.api.view.ApiView;
 import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -39,7 +40,8 @@ record SurvivingNodes(
     dead.retainAll(living);
     living.removeAll(dead);
     PeerFencing options = new PeerFencing(Optional.of(definitions), s.record(), s.at());
-    Electorate electorate = Electorate.of(definitions);
+    Electorate electorate = Electorate.of(definitions).withTotal(s.quorum().total());
+    boolean suspended = !electorate.equals(Electorate.of(definitions));
     boolean ofTwo = dead.stream().anyMatch(node -> electorate.otherOfTwo(node).isPresent());
     SortedMap<NodeName, String> unfenced = new TreeMap<>();
     for (NodeName node : dead) {
@@ -47,7 +49,7 @@ record SurvivingNodes(
       Optional<String> why =
           options.refusal().isPresent()
               ? options.refusal().filter(_ -> ofTwo)
-              : obstacle(new FenceView(s, definitions).checks(node), living);
+              : obstacle(new FenceView(s, definitions).checks(node), living, suspended);
       why.filter(_ -> !electorate.isWitness(node))
           .ifPresent(text -> unfenced.put(node, node + " cannot be fenced: " + text));
     }
@@ -76,11 +78,13 @@ record SurvivingNodes(
         .or(() -> Optional.of("only " + votes + " are left"));
   }
 
-  /** A device that has not been checked yet is assumed to work. */
-  private static Optional<String> obstacle(FenceChecks checks, SortedSet<NodeName> living) {
+  /** A device that has not been checked yet is assumed to work. A watchdog needs the witness. */
+  private static Optional<String> obstacle(
+      FenceChecks checks, SortedSet<NodeName> living, boolean witnessSuspended) {
     Map<List<Object>, Optional<String>> ways = new LinkedHashMap<>();
     for (FenceChecks.Check check : checks.checks()) {
-      if (living.contains(check.by())) {
+      if (living.contains(check.by())
+          && !(witnessSuspended && DeviceTrait.SELF_FENCING.appliesTo(check.agent()))) {
         Optional<String> fault =
             Optional.of(check.device() + ": " + check.detail())
                 .filter(_ -> check.state() == NodeStatus.CheckState.FAILED);
