@@ -29,6 +29,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands that change something. */
 class RequestCommandsTest extends CommandTest {
@@ -274,6 +276,27 @@ class RequestCommandsTest extends CommandTest {
 
     run().hactl("maintenance", "on", "resource/vm1");
     assertThat(orders()).last().isEqualTo(maintenance(null, "vm1", true));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'[dog]', true", "'[bmc, dog]', false"})
+  void maintenanceWarnsOfWatchdogsThatItCannotSuspend(String devices, boolean warns) {
+    String yaml =
+        """
+        cluster: {name: shop}
+        nodes:
+          alice: {links: [10.0.0.1], fence: %1$s}
+          bob: {links: [10.0.0.2], fence: %1$s}
+          carol: {links: [10.0.0.3], kind: witness}
+        fence-devices:
+          bmc: {agent: fence_apc_snmp, ip: 10.0.2.3, host-map: "alice:1;bob:2"}
+          dog: {agent: watchdog}
+        """
+            .formatted(devices);
+    daemon().on(Endpoints.CONFIG, _ -> new Revision(1, Samples.NOW, yaml, "root", ""));
+
+    assertThat(run().hactl("maintenance", "on").out().contains("watchdogs stay armed"))
+        .isEqualTo(warns);
   }
 
   @Test

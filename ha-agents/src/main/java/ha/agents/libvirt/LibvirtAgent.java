@@ -269,6 +269,14 @@ public final class LibvirtAgent implements ResourceAgent {
 
   @Override
   public AgentResult migrateTo(AgentCall call) throws InterruptedException {
+    if (cluster.shutdownDeadline().isPresent()) {
+      return AgentResult.failed("not migrated, because the guests must shut down now");
+    }
+    MigrationLimit limit = new MigrationLimit(call.clock());
+    return limit.run(() -> migrate(call, limit));
+  }
+
+  private AgentResult migrate(AgentCall call, MigrationLimit limit) throws InterruptedException {
     String host =
         call.migrationTarget()
             .flatMap(node -> VmParameters.host(call, node, cluster.record()))
@@ -285,7 +293,7 @@ public final class LibvirtAgent implements ResourceAgent {
       return AgentResult.failed("not migrated: " + status.describe());
     }
     LiveMigration migration =
-        new LiveMigration(call, domain.withUuid(active.uuid()), host, cluster, paused);
+        new LiveMigration(call, domain.withUuid(active.uuid()), host, cluster, paused, limit);
     return AgentResult.inOrder(
         () -> prepareTpm(call, domain, host),
         () -> permit.during(call, () -> migration.run(processes, scratchFile(call))),

@@ -53,10 +53,15 @@ final class LiveMigration {
   private Optional<Duration> pause = Optional.empty();
 
   LiveMigration(
-      AgentCall call, ManagedDomain domain, String host, ClusterView cluster, boolean paused) {
+      AgentCall call,
+      ManagedDomain domain,
+      String host,
+      ClusterView cluster,
+      boolean paused,
+      MigrationLimit limit) {
     this.paused = paused;
     this.call = call;
-    this.watch = new MigrationWatch(call, cluster);
+    this.watch = new MigrationWatch(call, cluster, limit::check);
     this.domain = domain;
     this.uuid = domain.uuid().orElseThrow();
     this.host = host;
@@ -70,7 +75,7 @@ final class LiveMigration {
         new Virsh(
             call,
             new LibvirtDriver(uri.replace("%n", host.contains(":") ? "[" + host + "]" : host)),
-            Virsh.LOCAL_RESPONSE_TIMEOUT.plus(call.timeout().dividedBy(10)));
+            Virsh.LOCAL_RESPONSE_TIMEOUT.plus(call.share(10, Duration.ofMinutes(1))));
   }
 
   AgentResult run(QemuProcesses processes, Path scratch) throws InterruptedException {

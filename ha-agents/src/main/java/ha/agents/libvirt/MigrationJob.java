@@ -68,7 +68,8 @@ final class MigrationJob implements MemoryTransfer {
     }
     return progress.flatMap(now ->
         now.totalBytes()
-            .flatMap(total -> now.remainingBytes().map(left -> new TransferState(total, left))));
+            .flatMap(total ->
+                now.remainingBytes().map(left -> new TransferState(total, left, now.sentBytes()))));
   }
 
   @Override

@@ -2,6 +2,7 @@ package ha.agents.libvirt;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
+import ha.agents.Operation;
 import ha.agents.ToolRun;
 import ha.agents.ToolRun.Answer;
 import ha.agents.Tools;
@@ -34,10 +35,14 @@ record Virsh(AgentCall call, LibvirtDriver driver, Duration responseTimeout) {
   private static final Duration MIN_HANG = Duration.ofSeconds(1);
 
   static Virsh local(AgentCall call) {
+    Duration patience =
+        call.operation() == Operation.MIGRATE_TO
+            ? Durations.min(call.timeout(), MigrationLimit.MAX_HANG)
+            : call.timeout();
     return new Virsh(
         call,
         call.parameter("connection").map(LibvirtDriver::new).orElse(LibvirtDriver.SYSTEM),
-        Durations.max(LOCAL_RESPONSE_TIMEOUT, call.timeout().dividedBy(3)));
+        Durations.max(LOCAL_RESPONSE_TIMEOUT, patience.dividedBy(3)));
   }
 
   /** The same connection, for commands that must not take longer than {@code limit}. */

@@ -37,8 +37,8 @@ public final class GuestShutdown {
     }
     if (cluster.shutdownDeadline().filter(end -> !stop.clock().now().before(end)).isPresent()) {
       return unclean(
-          "the guest did not shut down before the deadline of the cluster shutdown; to allow more"
-              + " time, use a longer deadline");
+          "the guest did not shut down before the deadline of the cluster or host shutdown; to"
+              + " allow more time, use a longer deadline, or put the host in standby first");
     }
     return unclean(
         "the guest did not shut down within %s; to allow more time, set 'operations: {stop: {timeout: %s}}' on the VM"

@@ -10,6 +10,7 @@ import ha.model.vm.MigrationProgress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** Reports the progress of a live migration, and aborts it on request. It runs on the source. */
 public final class MigrationWatch {
@@ -25,16 +26,25 @@ public final class MigrationWatch {
     void abort() throws InterruptedException;
   }
 
-  /** The sizes are in bytes. */
-  public record TransferState(long total, long remaining) {}
+  /** The sizes are in bytes. {@code sent} includes the memory that was copied again. */
+  public record TransferState(long total, long remaining, long sent) {}
 
   private final AgentCall call;
   private final ClusterView cluster;
   private final String id = UUID.randomUUID().toString();
-  private volatile boolean canceled;
+  private final Function<TransferState, Optional<String>> limit;
+  private volatile Optional<String> aborted = Optional.empty();
   private volatile boolean ended;
 
+  /** For a transfer that only its timeout or a request ends. */
   public MigrationWatch(AgentCall call, ClusterView cluster) {
+    this(call, cluster, _ -> Optional.empty());
+  }
+
+  /** {@code limit} gets each state of the transfer, and returns a reason to abort it. */
+  public MigrationWatch(
+      AgentCall call, ClusterView cluster, Function<TransferState, Optional<String>> limit) {
+    this.limit = limit;
     this.call = call;
     this.cluster = cluster;
   }
@@ -51,8 +61,8 @@ public final class MigrationWatch {
     Thread watcher = Thread.ofVirtual().name("migration-watch").start(() -> watch(transfer));
     try {
       AgentResult result = migration.run();
-      return canceled && result instanceof AgentResult.Failed
-          ? AgentResult.failed("canceled on request; " + result.reason())
+      return aborted.isPresent() && result instanceof AgentResult.Failed
+          ? AgentResult.failed(aborted.get() + "; " + result.reason())
           : result;
     } finally {
       ended = true;
@@ -72,18 +82,18 @@ public final class MigrationWatch {
     MonoTime then = started;
     try {
       while (!ended && call.pause(INTERVAL)) {
-        boolean cancel = canceled || isCancelRequested();
+        Optional<String> cancel = aborted.or(this::cancellation);
         // Each report is written to the replicated log, so a long migration reports less often.
         Duration wait = Durations.min(then.since(started).dividedBy(4), MAX_REPORT_INTERVAL);
-        if (!cancel && call.clock().now().before(then.plus(wait))) {
+        if (cancel.isEmpty() && call.clock().now().before(then.plus(wait))) {
           continue;
         }
         Optional<TransferState> state = transfer.state().filter(known -> known.total() > 0);
         MonoTime now = call.clock().now();
         // Before and after the transfer there is nothing to abort.
         if (state.isPresent()) {
-          if (cancel) {
-            canceled = true;
+          aborted = cancel.or(() -> limit.apply(state.get()));
+          if (aborted.isPresent()) {
             transfer.abort();
           }
           reportProgress(before.orElse(state.get()), state.get(), now.since(then));
@@ -108,10 +118,12 @@ public final class MigrationWatch {
         Optional.empty());
   }
 
-  private boolean isCancelRequested() {
+  private Optional<String> cancellation() {
+    if (cluster.shutdownDeadline().isPresent()) {
+      return Optional.of("canceled, because the guests must shut down now");
+    }
     String name = MigrationProgress.cancelAttribute(call.resource());
-    return cluster.shutdownDeadline().isPresent()
-        || cluster.recordedAttribute(name).equals(Optional.of(id));
+    return cluster.recordedAttribute(name).filter(id::equals).map(_ -> "canceled on request");
   }
 
   private void report(int percent, Optional<Duration> remaining, Optional<Duration> pause) {

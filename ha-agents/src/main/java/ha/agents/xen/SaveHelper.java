@@ -32,7 +32,7 @@ final class SaveHelper implements MemoryTransfer {
         .flatMap(process -> OptionalFiles.anyText(process.resolve("io")))
         .flatMap(io -> WRITTEN.matcher(io).results().findFirst())
         .map(written -> Math.max(0, memoryBytes - Long.parseLong(written.group(1))))
-        .map(left -> new TransferState(memoryBytes, left));
+        .map(left -> new TransferState(memoryBytes, left, memoryBytes - left));
   }
 
   /** On SIGTERM the helper fails cleanly, and {@code xl} then resumes the domain on this host. */

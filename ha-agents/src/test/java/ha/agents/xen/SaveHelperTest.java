@@ -28,7 +28,7 @@ class SaveHelperTest {
     helper(40, 2, 900);
     assertThat(transfer.state()).isEmpty();
     helper(41, 3, 250);
-    assertThat(transfer.state()).contains(new TransferState(1000, 750));
+    assertThat(transfer.state()).contains(new TransferState(1000, 750, 250));
     helper(41, 4, 500);
     assertThat(transfer.state()).isEmpty();
   }

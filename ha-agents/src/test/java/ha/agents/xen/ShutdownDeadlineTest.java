@@ -35,7 +35,7 @@ class ShutdownDeadlineTest {
     assertThat(agent.perform(stop))
         .isInstanceOfSatisfying(
             AgentResult.Ok.class,
-            ok -> assertThat(ok.reason()).contains("deadline of the cluster shutdown"));
+            ok -> assertThat(ok.reason()).contains("deadline of the cluster or host shutdown"));
     assertThat(xen.asked).contains("xl destroy 1");
     assertThat(stop.remaining()).isGreaterThan(Duration.ofMinutes(2));
   }

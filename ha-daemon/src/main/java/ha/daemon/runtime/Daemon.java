@@ -20,12 +20,14 @@ import ha.daemon.runtime.config.LinkOverrides;
 import ha.daemon.runtime.fence.FenceAdapter;
 import ha.daemon.runtime.hardware.HardwareAdapter;
 import ha.daemon.runtime.host.DaemonJars;
+import ha.daemon.runtime.host.DaemonUnit;
 import ha.daemon.runtime.host.FormerNodeKeys;
 import ha.daemon.runtime.host.HostMonitor;
 import ha.daemon.runtime.host.HostShutdown;
 import ha.daemon.runtime.host.InstalledVersion;
 import ha.daemon.runtime.host.ServiceNotifier;
 import ha.daemon.runtime.host.StateDiskCheck;
+import ha.daemon.runtime.host.StopDeadline;
 import ha.daemon.runtime.job.JobAdapter;
 import ha.daemon.runtime.loop.CoreSnapshots;
 import ha.daemon.runtime.loop.Loop;
@@ -68,6 +70,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -329,11 +332,27 @@ public final class Daemon implements AutoCloseable {
     LOG.info("stop requested: leaving the cluster");
     systemd.stopping("leaving the cluster");
     loop.post(new CoreEvent.LeaveRequested());
+    MonoTime began = MonoClock.SYSTEM.now();
     try {
+      // Most stops are over before systemd needs to be asked.
+      Optional<StopDeadline> deadline =
+          hasEndedBy(began.plus(Duration.ofSeconds(30)))
+              ? Optional.empty()
+              : DaemonUnit.stopDeadline();
+      if (deadline.isPresent() && !hasEndedBy(began.plus(deadline.get().forMigrations()))) {
+        LOG.warn(
+            "systemd's stop timeout is near, so the remaining VMs are shut down instead of"
+                + " migrated");
+        agents.shuttingDown(began.plus(deadline.get().forGuests()));
+      }
       ended.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private boolean hasEndedBy(MonoTime time) throws InterruptedException {
+    return ended.await(time.since(MonoClock.SYSTEM.now()).toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void scheduleChecks() {

@@ -26,7 +26,7 @@ public record LibvirtMigration(LibvirtDriver driver, String uuid) {
 
   /** The progress of copying the memory. */
   public record CopyProgress(
-      long passes, Optional<Long> totalBytes, Optional<Long> remainingBytes) {}
+      long passes, Optional<Long> totalBytes, Optional<Long> remainingBytes, long sentBytes) {}
 
   /**
    * The domain arrives paused.
@@ -65,7 +65,8 @@ public record LibvirtMigration(LibvirtDriver driver, String uuid) {
             new CopyProgress(
                 ToolText.number(output, "memory_iteration").orElse(0L),
                 ToolText.number(output, "memory_total"),
-                ToolText.number(output, "memory_remaining")));
+                ToolText.number(output, "memory_remaining"),
+                ToolText.number(output, "memory_processed").orElse(0L)));
   }
 
   /** The XML with the resolved machine type and CPU model. */

@@ -21,6 +21,8 @@ import ha.model.ResourceId;
 import ha.model.vm.MigrationProgress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -36,11 +38,14 @@ record Progress(Context context, Session session) {
    *
    * @param cursor the starting position
    * @param limit the maximum time to wait
+   * @param renewed the time starts again while a live migration runs, which the daemon ends if it
+   *     stalls
    * @param result ends the wait before the whole cluster has settled
    * @return false if the limit was reached
    * @throws CommandFailure if the daemon rejects the query
    */
-  boolean awaitSettled(String cursor, Duration limit, Optional<ResourceResult> result) {
+  boolean awaitSettled(
+      String cursor, Duration limit, boolean renewed, Optional<ResourceResult> result) {
     Map<ResourceId, MigrationProgress> shown = new HashMap<>();
     long end = System.nanoTime() + limit.toNanos();
     String since = cursor;
@@ -60,8 +65,11 @@ record Progress(Context context, Session session) {
             return true;
           }
           since = page.cursor();
-          if (page.events().isEmpty() && !timeout.isZero()) {
-            showMigrations(shown);
+          if (page.events().isEmpty() && !timeout.isZero() && isWatched()) {
+            migrations().forEach((vm, progress) -> show(vm, progress, shown));
+          }
+          if (renewed && left.compareTo(limit.dividedBy(2)) < 0 && !migrations().isEmpty()) {
+            end = System.nanoTime() + limit.toNanos();
           }
         }
         case Reply.Failed<ProgressPage>(ApiError error) -> {
@@ -78,29 +86,31 @@ record Progress(Context context, Session session) {
     return !context.json() && context.surroundings().outputIsTerminal();
   }
 
-  /** Prints the live migrations whose progress differs from the one that was {@code shown}. */
-  private void showMigrations(Map<ResourceId, MigrationProgress> shown) {
-    if (!isWatched()
-        || !(session.attempt(Endpoints.STATUS)
-            instanceof Reply.Done<ClusterStatus>(ClusterStatus status))) {
-      return;
-    }
-    for (ResourceStatus resource : status.allResources()) {
+  private Map<ResourceId, MigrationProgress> migrations() {
+    Map<ResourceId, MigrationProgress> running = new LinkedHashMap<>();
+    for (ResourceStatus resource :
+        session
+            .attempt(Endpoints.STATUS)
+            .done()
+            .map(ClusterStatus::allResources)
+            .orElse(List.of())) {
       resource.instances().stream()
           .flatMap(
               instance -> instance.running().flatMap(ResourceStatus.InFlight::progress).stream())
-          .forEach(progress -> {
-            MigrationProgress before = shown.put(resource.id(), progress);
-            String hint =
-                before == null
-                    ? "; to abort, run: hactl cancel " + MigrationProgress.requestKey(resource.id())
-                    : "";
-            if (!progress.equals(before)) {
-              String text = resource.id() + ": " + MigrationText.of(progress) + hint;
-              context.print(
-                  context.page().add(Line.of(Tone.FAINT, " ".repeat(12) + "· "), Line.of(text)));
-            }
-          });
+          .forEach(progress -> running.put(resource.id(), progress));
+    }
+    return running;
+  }
+
+  /** Prints the progress of a migration if it differs from the one that was {@code shown}. */
+  private void show(
+      ResourceId vm, MigrationProgress progress, Map<ResourceId, MigrationProgress> shown) {
+    MigrationProgress before = shown.put(vm, progress);
+    String hint =
+        before == null ? "; to abort, run: hactl cancel " + MigrationProgress.requestKey(vm) : "";
+    if (!progress.equals(before)) {
+      String text = vm + ": " + MigrationText.of(progress) + hint;
+      context.print(context.page().add(Line.of(Tone.FAINT, " ".repeat(12) + "· "), Line.of(text)));
     }
   }
 

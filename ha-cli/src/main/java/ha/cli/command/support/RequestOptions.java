@@ -31,7 +31,9 @@ public final class RequestOptions {
           .type(Duration.class)
           .initialValue(Duration.ofMinutes(2))
           .paramLabel("TIME")
-          .description("Maximum time to wait for the result (default: 2min).")
+          .description(
+              "Maximum time to wait for the result (default: 2min, and longer while a live"
+                  + " migration advances).")
           .build();
 
   @Mixin
@@ -60,6 +62,10 @@ public final class RequestOptions {
   }
 
   /** Falls back to the default, because picocli does not set options that a command lacks. */
+  boolean hasOwnTimeout() {
+    return !timeout.originalStringValues().isEmpty();
+  }
+
   private static <T> T value(OptionSpec option, Class<T> type) {
     Object given = option.getValue();
     return type.cast(given == null ? option.initialValue() : given);

@@ -177,13 +177,20 @@ public final class RequestRunner {
             context, "The cluster continues with the request. To follow it, run: hactl status -w");
     boolean settled;
     try {
-      settled = new Progress(context, session).awaitSettled(cursor, options.timeout(), result);
+      settled =
+          new Progress(context, session)
+              .awaitSettled(cursor, options.timeout(), !options.hasOwnTimeout(), result);
     } finally {
       notice.cancel();
     }
     Duration took = Duration.ofNanos(System.nanoTime() - began);
     ClusterStatus status = session.status();
-    Verdict verdict = migrations.check(settled ? test.of(status) : timedOut(), session);
+    Verdict verdict =
+        migrations.check(
+            settled
+                ? test.of(status)
+                : timedOut(options.hasOwnTimeout() ? options.timeout() : took),
+            session);
     List<StatusProblem> left =
         status.problems().stream()
             .filter(p -> p.severity() == Severity.ERROR || verdict.causes().contains(p))
@@ -200,8 +207,8 @@ public final class RequestRunner {
     return code;
   }
 
-  private Verdict timedOut() {
-    String time = Times.rough(options.timeout());
+  private static Verdict timedOut(Duration waited) {
+    String time = Times.rough(waited);
     return new Verdict(
         false, "not finished after " + time + "; the cluster continues with the request");
   }

@@ -255,9 +255,13 @@ public final class AgentAdapter implements AutoCloseable {
     return reloadable.noted(action, startParameters.checked(action, end.record()));
   }
 
-  /** In a cluster shutdown, all guests must get the request to shut down immediately. */
-  public void shuttingDown(MonoTime deadline) {
-    guestDeadline = Optional.of(deadline);
+  /**
+   * In a cluster shutdown, or late in a host shutdown, all guests must get the request to shut down
+   * immediately.
+   */
+  public synchronized void shuttingDown(MonoTime deadline) {
+    guestDeadline =
+        guestDeadline.filter(known -> known.before(deadline)).or(() -> Optional.of(deadline));
     withExecutor(Executor::removeLimit);
   }
 

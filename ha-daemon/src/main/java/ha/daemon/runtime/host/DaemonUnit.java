@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The unit that systemd runs this daemon as. */
 public final class DaemonUnit {
@@ -30,6 +31,18 @@ public final class DaemonUnit {
   static void powerOffHost() throws IOException {
     requireMainProcess();
     systemctl("start", "--no-block", "--job-mode=replace-irreversibly", "poweroff.target");
+  }
+
+  /** Empty if systemd does not run this daemon, or does not limit its stop. */
+  public static Optional<StopDeadline> stopDeadline() {
+    try {
+      requireMainProcess();
+      return StopDeadline.of(
+          systemctl("show", "--property=TimeoutStopUSec", "--value", NAME),
+          systemctl("show", "--property=SystemState", "--value").equals("stopping"));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   private static void requireMainProcess() throws IOException {
