@@ -60,6 +60,7 @@ final class SnapshotPlansTest {
 
   private final TestLeader leader = new TestLeader();
   private boolean blankDisk;
+  private boolean drbd9;
 
   @BeforeEach
   void createVmAndSnapshot() throws Refusal {
@@ -137,6 +138,39 @@ final class SnapshotPlansTest {
     assertThat(vm().devices()).containsAll(before.devices());
     assertThat(vm().disk("log").map(VmDevice::detached)).contains(true);
     assertThat(volume().numbers()).hasSize(3);
+  }
+
+  @Test
+  void drbd9GetsAndLosesNoDiskWhileTheVolumeIsPromoted() throws Refusal {
+    run(new RemoveSnapshot(WEB, "old"));
+    run(ChangeVm.of(WEB, Map.of(), List.of("disks.data")));
+    drbd9 = true;
+
+    assertRefused(ChangeVm.of(WEB, Map.of("disks.log.size", "1G"), List.of()), "has DRBD 9");
+    assertRefused(
+        new ChangeVm(WEB, new TreeMap<>(), List.of(), Optional.of("data"), false), "has DRBD 9");
+  }
+
+  @Test
+  void aRollbackAttachesADetachedDiskAtItsFormerAddress() throws Refusal {
+    VmRecord before = vm();
+    run(ChangeVm.of(WEB, Map.of(), List.of("disks.data")));
+
+    run(ROLLBACK);
+
+    assertThat(vm().devices()).containsExactlyInAnyOrderElementsOf(before.devices());
+    assertThat(vm().spec().diskBytes("data")).contains(20 * GIB);
+  }
+
+  @Test
+  void aRollbackReservesSpaceForTheOtherSnapshotBeforeItStopsTheVm() throws Refusal {
+    leader.newestFormat = true;
+    run(new CreateSnapshot(WEB, "keep"));
+
+    assertThat(submit(ROLLBACK, true).job().orElseThrow().plan().steps())
+        .containsSequence(
+            new JobStep(JobAction.RESERVE_SNAPSHOT_SPACE, DISK, List.of(ALICE, BOB)),
+            new JobStep(JobAction.STOP_USER, DISK, List.of()));
   }
 
   @Test
@@ -371,7 +405,9 @@ final class SnapshotPlansTest {
         request,
         dryRun,
         List.of(
-            CreateVmTest.host(ALICE, "192.168.9.1", host),
+            drbd9
+                ? withDisk(CreateVmTest.host(ALICE, "192.168.9.1", host))
+                : CreateVmTest.host(ALICE, "192.168.9.1", host),
             withDisk(CreateVmTest.host(BOB, "192.168.9.2", host))));
   }
 
@@ -392,7 +428,8 @@ final class SnapshotPlansTest {
         Optional.empty(),
         new TreeMap<>(),
         host.vm(),
-        Optional.empty());
+        Optional.empty(),
+        Optional.of(true).filter(_ -> drbd9));
   }
 
   private VmRecord vm() {

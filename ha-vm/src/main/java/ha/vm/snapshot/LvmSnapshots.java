@@ -3,14 +3,18 @@ package ha.vm.snapshot;
 import ha.host.lvm.LvmDriver;
 import ha.host.lvm.LvmRow;
 import ha.model.NodeName;
+import ha.model.Sizes;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.SnapshotSpec;
 import ha.storage.host.DiskOverwrite;
 import ha.storage.host.Lvm;
 import ha.storage.host.StorageTools;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Manages the LVM snapshots of replicas. A snapshot is never merged into its origin: that would
@@ -122,6 +126,55 @@ record LvmSnapshots(StorageTools tools) {
       throw new IOException("the volume group '" + row.group() + "' is full");
     }
     change(snapshot.origin(), LvmDriver.extendBy(row.name(), extents));
+  }
+
+  /**
+   * Gives each other snapshot of the volume room for the chunks that a rollback to {@code target}
+   * writes. Those are the chunks that the target has saved. Without the target, they are unknown.
+   */
+  void reserveForRollback(ManagedVolume volume, String target)
+      throws IOException, InterruptedException {
+    List<ListedVolume> valid =
+        list().stream().filter(one -> one.isSnapshotOf(volume) && !one.isInvalid()).toList();
+    Map<ListedVolume, Long> extents = new LinkedHashMap<>();
+    Map<String, Long> needed = new TreeMap<>();
+    for (ListedVolume other : valid) {
+      LvmRow row = other.row();
+      if (other.snapshotId().equals(Optional.of(target))) {
+        continue;
+      }
+      long written =
+          valid.stream()
+              .filter(one ->
+                  one.snapshotId().equals(Optional.of(target))
+                      && one.origin().equals(other.origin()))
+              .mapToLong(one -> one.row().snapshotUsedBytes())
+              .findFirst()
+              .orElse(row.originBytes());
+      // LVM rounds the usage, and the guest writes until it has stopped.
+      long margin = row.bytes() / 20;
+      long size =
+          Math.min(
+              SnapshotSpec.maxBytes(row.originBytes()), row.snapshotUsedBytes() + written + margin);
+      long count = Math.ceilDiv(size - row.bytes(), Math.max(1, row.extentBytes()));
+      if (count > 0) {
+        extents.put(other, count);
+        if (needed.merge(row.group(), count * row.extentBytes(), Long::sum)
+            > row.groupFreeBytes()) {
+          throw new IOException(
+              "the other snapshots would overflow during the rollback: they need %s more, but the volume group '%s' has %s free; add space, or remove a snapshot"
+                  .formatted(
+                      Sizes.rounded(needed.getOrDefault(row.group(), 0L)),
+                      row.group(),
+                      Sizes.rounded(row.groupFreeBytes())));
+        }
+      }
+    }
+    for (Map.Entry<ListedVolume, Long> growth : extents.entrySet()) {
+      change(
+          growth.getKey().origin(),
+          LvmDriver.extendBy(growth.getKey().row().name(), growth.getValue()));
+    }
   }
 
   void delete(String id) throws IOException, InterruptedException {

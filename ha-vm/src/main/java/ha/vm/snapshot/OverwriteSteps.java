@@ -27,7 +27,7 @@ import java.util.Optional;
  * or the volume's file system if the job has no VM. The volume is {@linkplain
  * ManagedVolume#halfWritten half written} in between, and stays so if the job ends there.
  */
-public record OverwriteSteps(ManagedVolume volume, NodeName writer) {
+public record OverwriteSteps(ManagedVolume volume, NodeName writer, List<JobStep> preparation) {
   /** Chooses the Primary if it is a candidate, and otherwise one that can be promoted. */
   public static OverwriteSteps of(
       Preflight preflight, ManagedVolume volume, List<NodeName> candidates) throws Refusal {
@@ -45,7 +45,12 @@ public record OverwriteSteps(ManagedVolume volume, NodeName writer) {
                         .formatted(volume.name(), Phrases.any(candidates)),
                     Fix.hactl("volume", "show", volume.name())));
     preflight.host(writer);
-    return new OverwriteSteps(volume, writer);
+    return new OverwriteSteps(volume, writer, List.of());
+  }
+
+  /** The step runs after the check of the source, while the VM is still running. */
+  OverwriteSteps preparedBy(JobStep step) {
+    return new OverwriteSteps(volume, writer, List.of(step));
   }
 
   /** DRBD cannot demote an open device, and the node would be fenced. */
@@ -89,6 +94,7 @@ public record OverwriteSteps(ManagedVolume volume, NodeName writer) {
   /** A damaged source must be found before the first write. */
   private PlanBuilder overwrite(PlanBuilder job, JobAction check, JobAction write) {
     return job.add(new JobStep(check, volume.name(), List.of(writer)))
+        .add(preparation)
         .add(byLeader(JobAction.STOP_USER))
         .add(byLeader(JobAction.BEGIN_OVERWRITE))
         .undoneBy(List.of())

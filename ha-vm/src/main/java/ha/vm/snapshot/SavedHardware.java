@@ -6,8 +6,11 @@ import ha.host.domain.TypedVms;
 import ha.jobs.JobContext;
 import ha.jobs.JobDraft;
 import ha.model.ResourceId;
+import ha.model.vm.VmDevice;
+import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmRecord;
+import ha.model.vm.VmSizes;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.vm.InvalidVmException;
@@ -25,7 +28,9 @@ record SavedHardware(JobContext context, JobDraft draft, ManagedVolume volume) {
     ResourceId name = current.name();
 
     VmSpec usable = new SavedIso(context.record(), draft.warnings).removedIfMissing(saved, false);
-    VmSpec spec = new VmEntry(context, name).writeTo(draft, merged(current.spec(), usable));
+    VmSpec spec =
+        new VmEntry(context, name)
+            .writeTo(draft, withDetachedDisks(merged(current.spec(), usable), current));
     current.spec().disks().stream()
         .filter(disk -> !saved.disks().contains(disk))
         .map("The disk '%s' was not attached then. It is detached, and keeps its data."::formatted)
@@ -51,6 +56,18 @@ record SavedHardware(JobContext context, JobDraft draft, ManagedVolume volume) {
         .filter(value -> isHardware(value.getKey()))
         .forEach(value -> values.put(value.getKey(), value.getValue()));
     return new VmSpec(saved.disks(), saved.networks(), current.cloudInit(), values);
+  }
+
+  /** A disk that was detached since then has no settings any more. */
+  private VmSpec withDetachedDisks(VmSpec spec, VmRecord current) {
+    VmSpec sized = spec;
+    for (VmDevice disk : current.devices()) {
+      if (disk.type() == DeviceType.DISK && disk.detached() && spec.disks().contains(disk.name())) {
+        long bytes = volume.disk(disk.volumeNumber().orElseThrow()).bytes();
+        sized = sized.with("disks." + disk.name() + ".size", VmSizes.text(bytes));
+      }
+    }
+    return sized;
   }
 
   private static boolean isHardware(String key) {

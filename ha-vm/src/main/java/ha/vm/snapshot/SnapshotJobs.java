@@ -10,6 +10,7 @@ import ha.jobs.JobType;
 import ha.model.Formats;
 import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
+import ha.storage.plan.VolumeJobs;
 import ha.vm.plan.VmJobTypes;
 import java.util.List;
 
@@ -20,11 +21,13 @@ public final class SnapshotJobs {
 
   public static final List<JobType<?>> TYPES =
       List.of(
-          job(CreateSnapshot.class, JobKind.CREATE_SNAPSHOT, SnapshotRequests::create),
+          job(CreateSnapshot.class, JobKind.CREATE_SNAPSHOT, SnapshotRequests::create)
+              .reads(VolumeJobs.LOCK),
           job(RollBackSnapshot.class, JobKind.ROLL_BACK_SNAPSHOT, SnapshotRequests::rollBack)
               .blocksMigration()
               .handledBy(OverwriteRecords.HANDLERS),
-          job(RemoveSnapshot.class, JobKind.REMOVE_SNAPSHOT, SnapshotRequests::remove),
+          job(RemoveSnapshot.class, JobKind.REMOVE_SNAPSHOT, SnapshotRequests::remove)
+              .reads(VolumeJobs.LOCK),
           JobType.withoutJob(
                   ReportLostSnapshot.class, SnapshotRequests::new, SnapshotRequests::recordLoss)
               .since(Formats.SINGLE_FAILURES, UNSUPPORTED)

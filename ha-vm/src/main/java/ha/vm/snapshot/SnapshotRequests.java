@@ -11,6 +11,7 @@ import ha.api.job.VolumeRequest.RollBackSnapshot;
 import ha.jobs.JobContext;
 import ha.jobs.JobDraft;
 import ha.jobs.PlanBuilder;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
@@ -21,6 +22,7 @@ import ha.model.job.JobStep;
 import ha.model.job.SnapshotDetail;
 import ha.model.job.VmTarget;
 import ha.model.message.Fix;
+import ha.model.vm.HypervisorType;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
@@ -73,6 +75,15 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
       draft.warnings.add(
           "The replicas are not in sync, so only " + snapshot.node() + " will have the snapshot.");
     }
+    if (snapshot
+        .spec()
+        .vm()
+        .filter(one -> one.spec().flag("discard") || one.hypervisor() == HypervisorType.XEN)
+        .isPresent()) {
+      draft.warnings.add(
+          "TRIM in the guest, such as fstrim, fills the snapshot as if the guest had written to all"
+              + " its free space.");
+    }
     PlanBuilder job = new PlanBuilder(VmTarget.of(vm));
     job.add(snapshot.take());
     job.add(new JobStep(JobAction.RECORD_SNAPSHOT, volume.name(), List.of()));
@@ -107,9 +118,40 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));
     Optional<VmSpec> saved = snapshot.vm().map(VmRecord::spec).filter(_ -> !request.keepSettings());
     PlanBuilder job =
-        OverwriteSteps.of(preflight, volume, snapshot.nodes())
+        protectingOthers(OverwriteSteps.of(preflight, volume, snapshot.nodes()), snapshot)
             .ofVm(draft, current, saved, JobAction.CHECK_SNAPSHOT, JobAction.WRITE_SNAPSHOT);
     return plan(job, JobKind.ROLL_BACK_SNAPSHOT, "rollback", name, volume, snapshot);
+  }
+
+  /** Each chunk that a rollback writes is first copied into the other snapshots (S19). */
+  private OverwriteSteps protectingOthers(OverwriteSteps steps, SnapshotSpec target)
+      throws Refusal {
+    List<NodeName> nodes =
+        steps.volume().snapshots().stream()
+            .map(VolumeSnapshot::spec)
+            .filter(other -> !other.id().equals(target.id()))
+            .flatMap(other ->
+                other.nodes().contains(steps.writer())
+                    ? other.nodes().stream()
+                        .filter(target.nodes()::contains)
+                        .filter(context.members()::contains)
+                    : other.nodes().stream())
+            .distinct()
+            .sorted()
+            .toList();
+    if (nodes.isEmpty()) {
+      return steps;
+    }
+    if (!context.supports(Formats.SNAPSHOT_RESERVATION)) {
+      draft.warnings.add(
+          "Until all nodes are upgraded, the other snapshots can overflow during the rollback.");
+      return steps;
+    }
+    for (NodeName node : nodes) {
+      preflight.host(node);
+    }
+    return steps.preparedBy(
+        new JobStep(JobAction.RESERVE_SNAPSHOT_SPACE, steps.volume().name(), nodes));
   }
 
   /** A node that is offline deletes its copy when it returns. */

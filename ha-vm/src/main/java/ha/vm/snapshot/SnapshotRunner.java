@@ -31,7 +31,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +52,9 @@ public final class SnapshotRunner {
           .on(JobAction.CANCEL_FREEZE, s -> s.guest.release())
           .on(JobAction.DELETE_SNAPSHOT, s -> s.lvm.delete(s.spec.id()))
           .on(JobAction.CHECK_SNAPSHOT, s -> s.requireValid(s.recorded().disks()))
+          .on(
+              JobAction.RESERVE_SNAPSHOT_SPACE,
+              s -> s.lvm.reserveForRollback(s.volume, s.spec.id()))
           .on(JobAction.WRITE_SNAPSHOT, SnapshotRunner::write)
           .givesWay(JobAction.WRITE_SNAPSHOT, OverwriteSteps::blocksDemotion);
 
@@ -118,7 +120,7 @@ public final class SnapshotRunner {
       lvm.delete(spec.id());
     }
     DrbdStatistics before = requireCurrent();
-    Instant at = Instant.now();
+
     for (int number : volume.numbers()) {
       lvm.create(spec, volume, number, self);
     }
@@ -136,7 +138,8 @@ public final class SnapshotRunner {
       }
       disks.add(new SnapshotDisk(number, kib * 1024));
     }
-    return new SnapshotCreated(at, disks);
+    // The schedule compares this time with the leader's clock, which has dated the step.
+    return new SnapshotCreated(job.changed(), disks);
   }
 
   private Optional<GuestThawed> thaw() throws IOException, InterruptedException {

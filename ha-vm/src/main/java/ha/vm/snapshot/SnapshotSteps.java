@@ -32,11 +32,15 @@ import java.util.TreeMap;
  * @param replicas the Primary, and both nodes if a Secondary stores the snapshot
  */
 public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
-  /** On the Secondary. The Primary is used if the Secondary is not up to date or has no space. */
-  public static SnapshotSteps temporary(Preflight preflight, ManagedVolume volume) throws Refusal {
+  /**
+   * On the Secondary. The Primary is used if the Secondary is not up to date, has no space, or is
+   * {@code avoided}.
+   */
+  public static SnapshotSteps temporary(
+      Preflight preflight, ManagedVolume volume, Optional<NodeName> avoided) throws Refusal {
     List<NodeName> current = currentReplicas(preflight, volume);
     NodeName node = current.getFirst();
-    if (shortage(preflight, volume, node).isPresent()
+    if ((avoided.equals(Optional.of(node)) || shortage(preflight, volume, node).isPresent())
         && shortage(preflight, volume, current.getLast()).isEmpty()) {
       node = current.getLast();
     }

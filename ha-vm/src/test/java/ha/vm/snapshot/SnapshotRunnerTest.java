@@ -70,6 +70,7 @@ final class SnapshotRunnerTest {
   private String generation = "1111111111111111";
   private String attributes = "sri-a-s---";
   private String percent = "0.00";
+  private String otherSnapshot = "";
   private long freeBytes = 100 * GIB;
   private List<String> devices = List.of();
   private boolean guestWrites;
@@ -100,6 +101,31 @@ final class SnapshotRunnerTest {
     assertThat(
             new DiskOverwrite(host, VOLUME).write(0, new ByteArrayInputStream(old), BYTES, _ -> {}))
         .isEqualTo(DiskOverwrite.CHUNK_BYTES + 4096);
+  }
+
+  /** The rollback writes 8 GiB, and the other snapshot has 5 GiB free. */
+  @Test
+  void anotherSnapshotIsExtendedBeforeARollbackOrPreventsIt() throws Exception {
+    percent = "80.00";
+    otherSnapshot =
+        """
+        , {"vg_name": "ha", "lv_name": "web_hasnap_2", "lv_tags": "ha.snapshot-of=id,ha.snapshot=2",
+         "lv_size": "10737418240", "origin": "web", "origin_size": "107374182400", "lv_attr": "sri-a-s---",
+         "data_percent": "50.00", "vg_free": "%d", "vg_extent_size": "4194304"}
+        """;
+    freeBytes = 3 * GIB;
+    assertThatThrownBy(() -> run(JobAction.RESERVE_SNAPSHOT_SPACE))
+        .hasMessageContaining("would overflow");
+    assertThat(commands).noneMatch(command -> command.contains("lvextend"));
+
+    freeBytes = 4 * GIB;
+    run(JobAction.RESERVE_SNAPSHOT_SPACE);
+
+    assertThat(commands)
+        .filteredOn(command -> command.contains("lvextend"))
+        .singleElement()
+        .asString()
+        .contains("+896", "ha/web_hasnap_2");
   }
 
   @Test
@@ -288,9 +314,15 @@ final class SnapshotRunnerTest {
         {"vg_name": "ha", "lv_name": "web_disk1", "lv_tags": "ha.volume=id"},
         {"vg_name": "ha", "lv_name": "web_hasnap_1", "lv_tags": "ha.snapshot-of=id,ha.snapshot=1",
          "lv_size": "%d", "origin": "web", "origin_size": "%d", "lv_attr": "%s",
-         "data_percent": "%s", "vg_free": "%d", "vg_extent_size": "4194304"}]}]}
+         "data_percent": "%s", "vg_free": "%d", "vg_extent_size": "4194304"}%s]}]}
       """
-          .formatted(10 * GIB, 100 * GIB, attributes, percent, freeBytes);
+          .formatted(
+              10 * GIB,
+              100 * GIB,
+              attributes,
+              percent,
+              freeBytes,
+              otherSnapshot.formatted(freeBytes));
     }
 
     @Override
