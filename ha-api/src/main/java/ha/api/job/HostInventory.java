@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * @param mountPointInUse whether the directory that the request names has any content
  * @param ocfs2Configuration the text of {@code /etc/ocfs2/cluster.conf}
  * @param openDevices how each open DRBD device is used, by its path, as the end of a sentence
+ * @param drbd9 present if the loaded kernel module is DRBD 9
  */
 public record HostInventory(
     NodeName node,
@@ -38,7 +39,8 @@ public record HostInventory(
     Optional<String> ocfs2Configuration,
     SortedMap<String, String> openDevices,
     Optional<VmHost> vm,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LibraryFacts> library) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LibraryFacts> library,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> drbd9) {
 
   public static final String DRBD_MODULE = "drbd";
 
@@ -70,7 +72,8 @@ public record HostInventory(
         Optional.empty(),
         new TreeMap<>(),
         Optional.empty(),
-        Optional.of(library));
+        Optional.of(library),
+        Optional.empty());
   }
 
   /**

@@ -18,6 +18,7 @@ public enum DrbdAction {
   ATTACH("attach"),
   DETACH("detach"),
   OUTDATE("outdate"),
+  RESYNC_MARKED_BLOCKS("invalidate --reset-bitmap=no"),
   RESUME_IO("resume-io"),
   PAUSE_SYNC("pause-sync"),
   RESUME_SYNC("resume-sync"),

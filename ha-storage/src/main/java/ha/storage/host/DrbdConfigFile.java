@@ -23,6 +23,11 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
   /** Gives the agent time to attach the last good disk again after an error. */
   static final Map<String, String> RESOURCE_OPTIONS = Map.of("on-no-data-accessible", "suspend-io");
 
+  private static final int DEFAULT_EXTENTS = 1237;
+
+  /** The limit of the default metadata layout (drbd.conf(5)), so existing metadata can be kept. */
+  private static final int MAX_EXTENTS = 6433;
+
   static final String FENCING = "resource-and-stonith";
 
   /** Reports to DRBD that the peer is outdated. No other replica exists that could be promoted. */
@@ -65,6 +70,21 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
         rates.minimum() * 1024 + "k",
         "c-max-rate",
         rates.maximum() * 1024 + "k");
+  }
+
+  /**
+   * A write outside the activity log first waits for a write of DRBD's metadata. Each extent covers
+   * 4 MiB. Empty if DRBD's default covers the largest disk.
+   */
+  static Map<String, String> activityLog(ManagedVolume volume) {
+    long extents =
+        volume.disks().stream()
+            .mapToLong(disk -> Math.ceilDiv(disk.bytes(), 4 << 20))
+            .max()
+            .orElse(0);
+    return extents > DEFAULT_EXTENTS
+        ? Map.of("al-extents", Long.toString(Math.min(extents, MAX_EXTENTS)))
+        : Map.of();
   }
 
   static String path(ManagedVolume volume) {
@@ -174,7 +194,11 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
 
   private String settings(
       String fencingPolicy, boolean twoPrimaries, Map<String, String> resourceOptions) {
-    return text(fencingPolicy, twoPrimaries, lines(NET_OPTIONS), lines(diskOptions(rates)))
+    return text(
+            fencingPolicy,
+            twoPrimaries,
+            lines(NET_OPTIONS),
+            lines(activityLog(volume)) + lines(diskOptions(rates)))
         + section("options", lines(resourceOptions) + (drbd9 ? NO_AUTO_PROMOTE : ""));
   }
 

@@ -163,6 +163,21 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
         DrbdStatistics::isConnected);
   }
 
+  /** DRBD 8.4 does that at a reconnection, at which DRBD 9 would only clear the marks. */
+  void copyMarkedBlocks() throws IOException, InterruptedException {
+    if (!isDrbd9()) {
+      admin(DrbdAction.DISCONNECT);
+      // This fails if the agent has already reconnected the replica.
+      tools.succeeds(DrbdAction.CONNECT.on(name()));
+      return;
+    }
+    for (int disk : volume.numbers()) {
+      if (only(disk).is(state -> state.outOfSyncKib() > 0)) {
+        only(disk).admin(DrbdAction.RESYNC_MARKED_BLOCKS);
+      }
+    }
+  }
+
   void awaitPeer(String failure, Predicate<DrbdStatistics> state)
       throws IOException, InterruptedException {
     StorageTools.await(CONNECT_TIMEOUT, failure, () -> is(state));

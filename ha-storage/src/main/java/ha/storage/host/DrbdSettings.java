@@ -4,10 +4,12 @@ import ha.agents.drbd.ManagedDrbdFile;
 import ha.host.drbd.DrbdDriver;
 import ha.host.drbd.DrbdOptions;
 import ha.host.drbd.DrbdStatistics;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.definition.ResyncRates;
 import ha.model.volume.ManagedVolume;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +81,7 @@ public final class DrbdSettings {
   /**
    * Sets the options that differ. DRBD 9 has other commands, and uses the file at its next start.
    */
-  public void updateKernel(ManagedVolume volume, List<ManagedVolume> all)
+  public void updateKernel(ManagedVolume volume, List<ManagedVolume> all, int format)
       throws IOException, InterruptedException {
     String states = tools.query(DrbdDriver.statistics(DrbdDriver.ALL));
     DrbdDevice drbd = new DrbdDevice(tools, volume);
@@ -112,7 +114,12 @@ public final class DrbdSettings {
           state(volume, number, states).filter(DrbdStatistics::isResyncing).isPresent();
       Map<String, String> options = new TreeMap<>(DrbdConfigFile.diskOptions(rates));
       options.put(
-          "resync-after", Integer.toString(resyncing ? predecessor(disk, all, states) : NO_MINOR));
+          "resync-after",
+          Integer.toString(resyncing ? predecessor(disk, all, states, order(format)) : NO_MINOR));
+      // The change waits for all writes in flight, which a lost peer can suspend.
+      if (!state.isPrimary()) {
+        options.putAll(DrbdConfigFile.activityLog(volume));
+      }
       set(
           shown.ofDisk(number),
           options,
@@ -125,11 +132,24 @@ public final class DrbdSettings {
   }
 
   /**
-   * The minor whose resynchronization runs before this one. Both nodes order by minor, so they
+   * A small disk does not wait for a large one. Older daemons know only the order of the minors.
+   */
+  static Comparator<ManagedVolume> order(int format) {
+    return Comparator.<ManagedVolume>comparingLong(
+            disk -> format >= Formats.RESYNC_BY_SIZE ? disk.bytes() : 0)
+        .thenComparingInt(ManagedVolume::minor);
+  }
+
+  /**
+   * The minor whose resynchronization runs before this one. Both nodes use the same order, so they
    * cannot wait for each other. The order is not in the files, because DRBD does not follow it
    * across a stopped volume, and a paused volume would block all later ones.
    */
-  private static int predecessor(ManagedVolume volume, List<ManagedVolume> all, String states) {
+  private static int predecessor(
+      ManagedVolume volume,
+      List<ManagedVolume> all,
+      String states,
+      Comparator<ManagedVolume> order) {
     return all.stream()
         .flatMap(other ->
             other.numbers().stream()
@@ -138,9 +158,9 @@ public final class DrbdSettings {
                         .filter(DrbdSettings::isRunningOrQueued)
                         .isPresent())
                 .map(other::disk))
-        .filter(other -> other.minor() < volume.minor() && shareVolumeGroup(volume, other))
-        .mapToInt(ManagedVolume::minor)
-        .max()
+        .filter(other -> order.compare(other, volume) < 0 && shareVolumeGroup(volume, other))
+        .max(order)
+        .map(ManagedVolume::minor)
         .orElse(NO_MINOR);
   }
 

@@ -11,6 +11,7 @@ import ha.api.job.HostInventory.VolumeGroup;
 import ha.api.job.VmHost;
 import ha.host.drbd.DrbdDriver;
 import ha.host.drbd.DrbdDump;
+import ha.host.drbd.ProcDrbd;
 import ha.host.lvm.ExtentRange;
 import ha.host.lvm.LvmDriver;
 import ha.host.lvm.LvmRow;
@@ -73,6 +74,7 @@ public final class HostInspector {
     if (DrbdDevice.isModuleLoaded(host) && !missing.contains(DrbdDriver.ADMIN)) {
       resources.addAll(tools.query(DrbdDriver.runningResources()));
     }
+    boolean drbd9 = new ProcDrbd(host.read("/proc/drbd").orElse("")).isDrbd9();
     List<String> devices = host.list("/dev");
     String sockets = host.read("/proc/net/tcp").orElse("") + host.read("/proc/net/tcp6").orElse("");
     Optional<InspectedDisk> disk =
@@ -103,7 +105,8 @@ public final class HostInspector {
         new OpenDevices(host)
             .among(found(DEVICE_NODE, String.join("\n", devices)).map(Integer::valueOf).toList()),
         vm,
-        Optional.empty());
+        Optional.empty(),
+        Optional.of(true).filter(_ -> drbd9));
   }
 
   /** {@code drbdadm dump all} fails if no resource is defined, depending on its version. */

@@ -241,7 +241,7 @@ public final class ReplicaSteps {
     });
   }
 
-  /** At a reconnection, DRBD copies the blocks that a verification has marked from the Primary. */
+  /** Copies the blocks that a verification has marked from the Primary. */
   private void repair() throws IOException, InterruptedException {
     awaitSync();
     if (drbd.is(state -> state.outOfSyncKib() > 0)) {
@@ -250,9 +250,7 @@ public final class ReplicaSteps {
             volume.peerOf(replica).node()
                 + " is no longer the only Primary, so nothing was copied");
       }
-      drbd.admin(DrbdAction.DISCONNECT);
-      // This fails if the agent has already reconnected the replica.
-      tools.succeeds(DrbdAction.CONNECT.on(drbd.name()));
+      drbd.copyMarkedBlocks();
       awaitSync();
     }
   }

@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -43,6 +45,7 @@ public final class VolumeReconciler {
   private final DaemonTasks tasks;
   private final Consumer<ResourceId> fileRestored;
   private final Function<CoreSnapshot, Definitions> withOverrides;
+  private final BiFunction<ClusterRecord, ResourceId, Optional<Job>> changer;
   private volatile MonoTime nextPass;
 
   // Used by one pass at a time; the keys are volume IDs.
@@ -56,7 +59,9 @@ public final class VolumeReconciler {
       StorageHost host,
       DaemonTasks tasks,
       Consumer<ResourceId> fileRestored,
-      Function<CoreSnapshot, Definitions> withOverrides) {
+      Function<CoreSnapshot, Definitions> withOverrides,
+      BiFunction<ClusterRecord, ResourceId, Optional<Job>> changer) {
+    this.changer = changer;
     this.withOverrides = withOverrides;
     this.self = self;
     this.host = host;
@@ -105,7 +110,7 @@ public final class VolumeReconciler {
       if (replica != null && mayChange(volume)) {
         AppliedSettings next = new AppliedSettings(rates, replica);
         if (replica.resync().isPresent() || !next.equals(applied.get(volume.id()))) {
-          settings.updateKernel(volume, desired.record().volumes());
+          settings.updateKernel(volume, desired.record().volumes(), desired.format());
           applied.put(volume.id(), next);
         }
       }
@@ -132,8 +137,9 @@ public final class VolumeReconciler {
             .allMatch(step -> step.action() == JobAction.WAIT_UNTIL_SYNCED);
   }
 
-  private static Stream<Job> jobs(ClusterRecord record, ManagedVolume volume) {
-    return record.activeJobs().filter(job -> job.plan().uses(volume.name()));
+  /** A backup or a verification must not keep a resynchronization from getting its settings. */
+  private Stream<Job> jobs(ClusterRecord record, ManagedVolume volume) {
+    return changer.apply(record, volume.name()).stream();
   }
 
   private boolean inMaintenance(CoreSnapshot now, ResourceId volume) {

@@ -83,6 +83,7 @@ public final class DiskChanges {
     if (disks.isEmpty()) {
       return volume;
     }
+    requireStoppedOnDrbd9(volume);
     return withNewDisks(changeable(volume, true), disks, JobAction.JOIN_DISKS);
   }
 
@@ -171,6 +172,7 @@ public final class DiskChanges {
           "detach the disk and keep its data, or remove the VM");
     }
     new SnapshotConflicts(context, current).requireNoneOfDisk(number, "deleted");
+    requireStoppedOnDrbd9(current);
     ManagedVolume volume = changeable(current, true);
     ManagedVolume disk = volume.disk(number);
     temporary.add(disk);
@@ -265,6 +267,19 @@ public final class DiskChanges {
       completion.addFirst(removePeer);
     }
     return volume.onlyOn(nodes.getFirst());
+  }
+
+  /** DRBD 9 has one role for all disks. A change of its disks can then suspend the other disks. */
+  private void requireStoppedOnDrbd9(ManagedVolume volume) throws Refusal {
+    for (NodeName node : context.online(volume.nodes())) {
+      if (context.isPromoted(volume.name(), node) && preflight.host(node).drbd9().isPresent()) {
+        throw Preflight.notReady(
+            "%s has DRBD 9, with which a disk cannot be added to or deleted from a promoted volume"
+                .formatted(node),
+            Fix.hactl("stop", volume.name())
+                .after("stop the VM and its volume, and repeat the command"));
+      }
+    }
   }
 
   private void requireNodes(ManagedVolume volume) throws Refusal {

@@ -3,6 +3,7 @@ package ha.storage.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.drbd.ManagedDrbdFile;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.ResyncRates;
@@ -14,6 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class DrbdConfigFileTest {
   static final ManagedVolume WEB =
@@ -45,6 +48,41 @@ final class DrbdConfigFileTest {
     assertThat(drbd9.updated(file("web-format5-drbd9.res"))).contains(drbd9.withFencing(HANDLER));
     String slow = new DrbdConfigFile(WEB, false, new ResyncRates(1, 2)).withFencing(HANDLER);
     assertThat(current.updated(slow)).contains(file("web.res"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12, 3072", "2048, 6433"})
+  void theActivityLogGrowsWithTheLargestDisk(long gib, int extents) {
+    ManagedVolume large = WEB.withDisk(1, disk(gib, 101));
+    String small = current.withFencing(HANDLER);
+
+    assertThat(new DrbdConfigFile(large, false).updated(small).orElseThrow())
+        .contains("    al-extents " + extents + ";\n");
+  }
+
+  @Test
+  void theSmallerDiskIsResynchronizedFirstOnceBothDaemonsAgree() {
+    List<ManagedVolume> disks = List.of(disk(2048, 100), disk(1, 101), disk(1, 102));
+
+    assertThat(disks).isSortedAccordingTo(DrbdSettings.order(Formats.RESYNC_BY_SIZE - 1));
+    assertThat(disks.stream().sorted(DrbdSettings.order(Formats.RESYNC_BY_SIZE)))
+        .extracting(ManagedVolume::minor)
+        .containsExactly(101, 102, 100);
+  }
+
+  private static ManagedVolume disk(long gib, int minor) {
+    return new ManagedVolume(
+        WEB.name(),
+        WEB.id(),
+        gib << 30,
+        (gib + 1) << 30,
+        minor,
+        7900,
+        WEB.replicas(),
+        Optional.empty(),
+        true,
+        VerifyState.NONE,
+        Optional.empty());
   }
 
   @Test

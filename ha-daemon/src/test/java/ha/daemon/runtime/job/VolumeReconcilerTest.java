@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
+import ha.daemon.api.config.JobFeatures;
 import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.runtime.loop.VirtualTasks;
+import ha.jobs.JobLocks;
 import ha.jobs.JobUpdate;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -21,6 +23,7 @@ import ha.model.yaml.YamlReader;
 import ha.storage.host.DrbdConfigFile;
 import ha.storage.host.StorageHost;
 import ha.storage.host.VolumeReconciler;
+import ha.storage.plan.VolumeJobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +67,9 @@ final class VolumeReconcilerTest {
             _ -> {},
             state ->
                 EffectiveConfig.apply(
-                    state.definitions().orElseThrow(), state.record(), Instant.EPOCH))
+                    state.definitions().orElseThrow(), state.record(), Instant.EPOCH),
+            (record, volume) ->
+                new JobLocks(JobFeatures.ALL, record.jobs()).changer(VolumeJobs.LOCK, volume))
         .schedule();
   }
 
