@@ -52,6 +52,26 @@ public record JobContext(
     return format >= needed;
   }
 
+  /** With the cluster state that these entries will produce. The configuration is unchanged. */
+  JobContext after(List<LedgerEntry> entries) {
+    ClusterRecord next = record;
+    for (LedgerEntry entry : entries) {
+      next = next.apply(next.position(), entry);
+    }
+    return new JobContext(
+        at,
+        definitions,
+        next,
+        members,
+        inMaintenance,
+        off,
+        settled,
+        state,
+        configuration,
+        format,
+        types);
+  }
+
   public JobLocks locks() {
     return new JobLocks(types, record.jobs());
   }

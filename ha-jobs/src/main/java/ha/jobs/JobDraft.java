@@ -5,6 +5,7 @@ import ha.api.Refusal;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VolumeRequest;
+import ha.model.Formats;
 import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobPlan;
@@ -67,10 +68,17 @@ public final class JobDraft {
     if (plan.isPresent()) {
       context.types().check(this, plan.get());
       Job started = started(plan.get());
+      JobLocks locks = context.locks();
+      for (Job other : locks.admit(started, context.supports(Formats.JOB_PRIORITIES))) {
+        if (JobLeader.obstacleToCancel(other).isEmpty() && !other.stopsAfterStep()) {
+          Job canceled = new JobUpdate(other, context.at()).canceled(Job.GAVE_WAY);
+          entries.add(new LedgerEntry.JobChanged(context.at(), canceled, ""));
+          warnings.add(other.label() + " is in the way. It is canceled, and runs again later.");
+        }
+      }
       record(started);
-      context
-          .locks()
-          .acquire(started)
+      locks
+          .migrationLock(started)
           .ifPresent(lock -> entries.add(new LedgerEntry.VmOperationChanged(context.at(), lock)));
     }
   }
@@ -86,6 +94,11 @@ public final class JobDraft {
 
   public JobSubmission submission() {
     return submission;
+  }
+
+  /** See {@link Job#isAutomatic}. */
+  public boolean isAutomatic() {
+    return author.startsWith(Job.DAEMON);
   }
 
   public boolean isDryRun() {

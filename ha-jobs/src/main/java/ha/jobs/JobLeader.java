@@ -17,7 +17,6 @@ import ha.model.message.Fix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The leader's part of the job runner. It keeps no state, so any later leader can continue a job.
@@ -65,7 +64,7 @@ public record JobLeader(JobContext context) {
       case StepOutcome.StepDone done ->
           changed(List.of(), update.done(node, done.result()), StepVerdict.OVER);
       case StepOutcome.StepFailed failed ->
-          changed(List.of(), update.failed(node, failed.cause()), StepVerdict.OVER);
+          changed(List.of(), update.failed(node, failed.cause(), failed.code()), StepVerdict.OVER);
       case StepOutcome.StepInterrupted _ when job.stopsAfterStep() ->
           changed(List.of(), update.finishedOn(node), StepVerdict.OVER);
       case StepOutcome.StepInterrupted _, StepOutcome.StepWatched _ -> reply(StepVerdict.ASK_AGAIN);
@@ -73,10 +72,8 @@ public record JobLeader(JobContext context) {
   }
 
   private JobDecision<StepReply> withoutOfflineNode(Job job, JobStep step) {
-    Optional<NodeName> off =
-        job.waitingFor().stream()
-            .filter(node -> context.off().contains(node) || context.isConfirmedOff(node))
-            .findFirst();
+    // A daemon that has left its resources running, as for an upgrade, repeats the step.
+    Optional<NodeName> off = job.waitingFor().stream().filter(context::isConfirmedOff).findFirst();
     if (off.isEmpty() || step.action().waitsForOfflineNode()) {
       return reply(StepVerdict.ASK_AGAIN);
     }
@@ -130,14 +127,21 @@ public record JobLeader(JobContext context) {
       }
       return recorded(update.abandoned(user));
     }
-    if (job.state() == JobState.ROLLING_BACK) {
-      throw notCancelable(job, "it is already rolling back");
-    }
-    if (job.position() >= job.plan().pointOfNoReturn() && !step.action().isInterruptible()) {
-      throw notCancelable(
-          job, "its current step can be neither undone nor interrupted: " + step.text());
+    Optional<String> obstacle = obstacleToCancel(job);
+    if (obstacle.isPresent()) {
+      throw notCancelable(job, obstacle.get());
     }
     return recorded(update.canceled(user));
+  }
+
+  static Optional<String> obstacleToCancel(Job job) {
+    if (job.state() == JobState.ROLLING_BACK) {
+      return Optional.of("it is already rolling back");
+    }
+    return job.step()
+        .filter(step ->
+            job.position() >= job.plan().pointOfNoReturn() && !step.action().isInterruptible())
+        .map(step -> "its current step can be neither undone nor interrupted: " + step.text());
   }
 
   private static Refusal notCancelable(Job job, String why) {
@@ -148,24 +152,31 @@ public record JobLeader(JobContext context) {
   }
 
   private JobDecision<Job> recorded(Job job) {
-    List<LedgerEntry> entries = new ArrayList<>();
+    return recorded(List.of(), job);
+  }
+
+  /** {@code first} are the entries of the job's last step, which its end must see. */
+  private JobDecision<Job> recorded(List<LedgerEntry> first, Job job) {
+    List<LedgerEntry> entries = new ArrayList<>(first);
     if (!job.state().isActive()) {
-      LeaderStep end = new LeaderStep(context, job);
+      LeaderStep end = new LeaderStep(context.after(first), job);
       // The plans of format 5 have neither part, and lift their overrides in a rollback step.
       if (job.state() != JobState.DONE
           && (job.plan().target().isPresent() || job.plan().detail().isPresent())) {
         entries.addAll(end.liftOwnOverrides());
       }
-      context.types().owners(job.plan()).forEach(type -> entries.addAll(type.whenEnded.apply(end)));
+      context
+          .types()
+          .owners(job.plan())
+          .flatMap(type -> type.whenEnded.stream())
+          .forEach(part -> entries.addAll(part.apply(end)));
     }
     entries.add(new LedgerEntry.JobChanged(context.at(), job, ""));
     return new JobDecision<>(entries, job);
   }
 
   private JobDecision<StepReply> changed(List<LedgerEntry> first, Job job, StepVerdict verdict) {
-    return new JobDecision<>(
-        Stream.concat(first.stream(), recorded(job).entries().stream()).toList(),
-        new StepReply(verdict));
+    return new JobDecision<>(recorded(first, job).entries(), new StepReply(verdict));
   }
 
   private static JobDecision<StepReply> reply(StepVerdict verdict) {

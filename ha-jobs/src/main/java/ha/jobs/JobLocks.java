@@ -2,7 +2,10 @@ package ha.jobs;
 
 import ha.api.Refusal;
 import ha.model.job.Job;
+import ha.model.job.JobState;
 import ha.model.vm.VmOperation;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,55 +14,73 @@ import java.util.stream.Stream;
 public record JobLocks(JobTypes types, List<Job> jobs) {
   enum Access {
     READ,
-    URGENT_READ,
     CHANGE
   }
 
   private record Claim(LockScope scope, Object name, Access access) {
-    boolean conflictsWith(Claim other) {
-      return scope.equals(other.scope)
-          && name.equals(other.name)
-          && (access == Access.CHANGE || other.access == Access.CHANGE);
+    boolean overlaps(Claim other) {
+      return scope.equals(other.scope) && name.equals(other.name);
     }
 
+    boolean conflictsWith(Claim other) {
+      return overlaps(other) && (access == Access.CHANGE || other.access == Access.CHANGE);
+    }
+
+    /** Without a gate, a job waits at its first step for those that give way to it. */
     boolean isAwaitedBy(Job job) {
       return scope instanceof LockScope.Queueing queue
-          && job.step().filter(step -> step.action() == queue.gate()).isPresent();
+          ? job.step().filter(step -> step.action() == queue.gate()).isPresent()
+          : job.state() == JobState.RUNNING && job.position() == 0;
     }
-  }
-
-  /** For a planner, so that it does not report the half-done work of another job as a problem. */
-  public void requireFree(LockScope scope, Object name) throws Refusal {
-    requireFree(new Claim(scope, name, Access.CHANGE));
-  }
-
-  private void requireFree(Claim wanted) throws Refusal {
-    for (Job other : jobs) {
-      if (wanted.scope() instanceof LockScope.Refusing scope
-          && claims(other).anyMatch(wanted::conflictsWith)) {
-        throw scope.refusal().apply(other);
-      }
-    }
-  }
-
-  /**
-   * Refuses a new job that conflicts with an active one. Returns the lock that the controller must
-   * see.
-   */
-  Optional<VmOperation> acquire(Job job) throws Refusal {
-    for (Claim claim : claims(job).toList()) {
-      requireFree(claim);
-    }
-    return job.plan()
-        .target()
-        .filter(_ -> types.owners(job.plan()).anyMatch(type -> type.blocksMigration))
-        .map(target -> new VmOperation.JobLock(target.name(), job.id()));
   }
 
   /** The active job that changes this volume, VM or other thing. */
   public Optional<Job> changer(LockScope scope, Object name) {
     Claim reading = new Claim(scope, name, Access.READ);
     return jobs.stream().filter(job -> claims(job).anyMatch(reading::conflictsWith)).findFirst();
+  }
+
+  /** For a planner, so that it does not report the half-done work of another job as a problem. */
+  public void requireFree(LockScope scope, Object name) throws Refusal {
+    Optional<Job> other = changer(scope, name);
+    if (other.isPresent() && scope instanceof LockScope.Refusing refusing) {
+      throw refusing.refusal().apply(other.get());
+    }
+  }
+
+  /**
+   * Refuses a new job that conflicts with an active one. Returns the jobs that must give way.
+   *
+   * @param upgraded false while an older leader, which lets no two jobs share a volume, may take
+   *     over
+   */
+  List<Job> admit(Job job, boolean upgraded) throws Refusal {
+    List<Job> displaced = new ArrayList<>();
+    for (Job other : jobs) {
+      boolean givesWay =
+          upgraded
+              && other.isAutomatic()
+              && priority(job) == JobPriority.REQUEST
+              && priority(other) != JobPriority.REQUEST;
+      for (Claim wanted : claims(job).toList()) {
+        boolean conflicts = claims(other).anyMatch(wanted::conflictsWith);
+        if (conflicts && givesWay) {
+          displaced.add(other);
+        } else if (wanted.scope() instanceof LockScope.Refusing scope
+            && (conflicts || (!upgraded && claims(other).anyMatch(wanted::overlaps)))) {
+          throw scope.refusal().apply(other);
+        }
+      }
+    }
+    return displaced.stream().distinct().toList();
+  }
+
+  /** The lock that the controller must see. */
+  Optional<VmOperation> migrationLock(Job job) {
+    return job.plan()
+        .target()
+        .filter(_ -> types.owners(job.plan()).anyMatch(type -> type.blocksMigration))
+        .map(target -> new VmOperation.JobLock(target.name(), job.id()));
   }
 
   /** The oldest job for which {@code job} waits at its current step. */
@@ -72,23 +93,32 @@ public record JobLocks(JobTypes types, List<Job> jobs) {
   }
 
   private boolean isAhead(Job other, Job job, Claim wanted) {
-    return claims(other)
-        .filter(wanted::conflictsWith)
-        .anyMatch(held -> {
-          boolean hasBegun = !held.isAwaitedBy(other);
-          return wanted.access() == Access.URGENT_READ
-              ? hasBegun
-              : other.id() < job.id() || (hasBegun && held.access() == Access.URGENT_READ);
-        });
+    if (claims(other).noneMatch(wanted::conflictsWith)) {
+      return false;
+    }
+    if (wanted.scope() instanceof LockScope.Refusing) {
+      return other.id() < job.id();
+    }
+    Comparator<Job> order = Comparator.comparing(this::priority).thenComparingLong(Job::id);
+    return !wanted.isAwaitedBy(other) || order.compare(other, job) < 0;
+  }
+
+  private JobPriority priority(Job job) {
+    return types
+        .owners(job.plan())
+        .map(type -> type.priority)
+        .min(Comparator.naturalOrder())
+        .orElse(JobPriority.REQUEST);
   }
 
   private Stream<Claim> claims(Job job) {
-    return types
-        .owners(job.plan())
-        .filter(_ -> job.state().isActive())
-        .flatMap(type -> type.locks.entrySet().stream())
-        .flatMap(lock ->
-            lock.getKey().usedBy().apply(job).stream()
-                .map(name -> new Claim(lock.getKey(), name, lock.getValue())));
+    return job.state().isActive()
+        ? types
+            .owners(job.plan())
+            .flatMap(type -> type.locks.entrySet().stream())
+            .flatMap(lock ->
+                lock.getKey().usedBy().apply(job).stream()
+                    .map(name -> new Claim(lock.getKey(), name, lock.getValue())))
+        : Stream.empty();
   }
 }

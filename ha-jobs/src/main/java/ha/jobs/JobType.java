@@ -47,8 +47,9 @@ public final class JobType<R extends VolumeRequest> {
   final List<StepHandlers> handlers = new ArrayList<>();
   final List<JobSchedule> schedules = new ArrayList<>();
   Predicate<JobPlan> owns = _ -> false;
+  JobPriority priority = JobPriority.REQUEST;
   boolean blocksMigration;
-  Function<LeaderStep, List<LedgerEntry>> whenEnded = _ -> List.of();
+  final List<Function<LeaderStep, List<LedgerEntry>>> whenEnded = new ArrayList<>();
 
   private final Planning<JobDraft, R, Optional<JobPlan>> planner;
   private int format = Job.FORMAT;
@@ -110,9 +111,9 @@ public final class JobType<R extends VolumeRequest> {
     return this;
   }
 
-  /** As {@link #reads}, but the job overtakes those that are still waiting. */
-  public JobType<R> readsUrgently(LockScope scope) {
-    locks.put(scope, JobLocks.Access.URGENT_READ);
+  /** The default is {@link JobPriority#REQUEST}. */
+  public JobType<R> withPriority(JobPriority value) {
+    priority = value;
     return this;
   }
 
@@ -136,7 +137,7 @@ public final class JobType<R extends VolumeRequest> {
 
   /** These entries are committed together with the job's end, whatever its result. */
   public JobType<R> whenEnded(Function<LeaderStep, List<LedgerEntry>> entries) {
-    whenEnded = entries;
+    whenEnded.add(entries);
     return this;
   }
 

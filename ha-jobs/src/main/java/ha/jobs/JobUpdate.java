@@ -5,6 +5,7 @@ import ha.model.job.Job;
 import ha.model.job.JobPlan;
 import ha.model.job.JobResult;
 import ha.model.job.JobState;
+import ha.model.message.Code;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +82,11 @@ public final class JobUpdate {
   }
 
   Job failed(Optional<NodeName> node, String cause) {
-    failures.add(new Job.StepFailure(job.step().orElseThrow().action(), node, cause));
+    return failed(node, cause, Optional.empty());
+  }
+
+  Job failed(Optional<NodeName> node, String cause, Optional<Code> code) {
+    failures.add(new Job.StepFailure(job.step().orElseThrow().action(), node, cause, code));
     return finishedOn(node);
   }
 

@@ -371,6 +371,7 @@ final class VolumeJobsTest {
                     Optional.empty(),
                     new TreeMap<>(),
                     Optional.of(KVM_HOST),
+                    Optional.empty(),
                     Optional.empty()))
             .toList();
     ApiReply reply =

@@ -35,7 +35,7 @@ public record NodeSteps(JobTypes types, NodeName self, NodeServices services) {
       // Some file operations report an interruption as an I/O error.
       return Thread.interrupted()
           ? new StepOutcome.StepInterrupted()
-          : new StepOutcome.StepFailed(String.valueOf(e.getMessage()));
+          : StepOutcome.StepFailed.of(e);
     }
   }
 }

@@ -148,7 +148,9 @@ public record VolumeLeaderSteps(JobContext context, Job job) {
         job.result()
             .differentBytes()
             .map(bytes -> new VerifyState.VerifyResult(context.at(), bytes));
-    return context.recorded(volume().with(new VerifyState(verifyState().schedule(), result)));
+    // A snapshot may have been taken or removed meanwhile.
+    ManagedVolume current = context.record().volume(volume().name()).orElse(volume());
+    return context.recorded(current.with(new VerifyState(verifyState().schedule(), result)));
   }
 
   private List<LedgerEntry> failuresCleared() {

@@ -154,6 +154,7 @@ public record JobStarter(Context context, JobOptions options) {
       // An older daemon cannot decode these requests.
       throw (request instanceof VolumeRequest.VmRequest
                   || request instanceof VolumeRequest.ImageRequest
+                  || request instanceof VolumeRequest.RepairBackups
                   || request instanceof VolumeRequest.SnapshotRequest)
               && e.error().is(RequestError.MALFORMED_REQUEST)
           ? new CommandFailure(VmErrors.upgradeRequired())

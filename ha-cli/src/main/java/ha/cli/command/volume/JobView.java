@@ -15,12 +15,14 @@ import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.job.ImageDetail;
 import ha.model.job.Job;
-import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
+import ha.storage.plan.VolumeJobs;
+import ha.vm.plan.VmJobTypes;
+import ha.vm.snapshot.SnapshotJobs;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -55,16 +57,24 @@ final class JobView {
     jobs.forEach(job -> queued(job, jobs).ifPresent(page::add));
   }
 
-  /** Names the job for which {@code job} waits, if it is in the queue of the backup repository. */
+  /** Names the job for which {@code job} waits. */
   static Optional<String> queued(Job job, List<Job> all) {
-    if (job.step().filter(step -> step.action() == JobAction.WAIT_FOR_REPOSITORY).isEmpty()) {
+    if (job.position() > 0 || all.stream().filter(one -> one.state().isActive()).count() < 2) {
       return Optional.empty();
     }
-    return new JobLocks(new JobTypes(List.of(BackupJobs.TYPES, RestoreJobs.TYPES), List.of()), all)
+    var types =
+        List.of(
+            VolumeJobs.TYPES,
+            VmJobTypes.TYPES,
+            SnapshotJobs.TYPES,
+            BackupJobs.TYPES,
+            RestoreJobs.TYPES);
+    return new JobLocks(new JobTypes(types, List.of()), all)
         .blocker(job)
         .map(other ->
             "job %d waits for job %d (%s)".formatted(job.id(), other.id(), other.plan().title())
                 + (other.plan().kind() == JobPlan.JobKind.PRUNE_BACKUPS
+                        && other.canceledBy().isEmpty()
                     ? ", which you can cancel with: hactl jobs cancel " + other.id()
                     : ""));
   }
@@ -225,6 +235,9 @@ final class JobView {
       case CREATE -> RestoreView.origin(name, job.plan()) + ready(volumes.getFirst());
       case CREATE_SNAPSHOT, ROLL_BACK_SNAPSHOT, REMOVE_SNAPSHOT -> SnapshotView.done(job);
       case BACK_UP, PRUNE_BACKUPS -> BackupView.done(job);
+      case REPAIR_BACKUPS ->
+          "the repository no longer has damaged data. The cluster now makes new backups to finish"
+              + " the repair; to follow that, run: hactl status";
       case ADD_IMAGE, SYNC_IMAGE, REMOVE_IMAGE -> imageDone(job);
       case RESTORE -> RestoreView.restored(name, job.plan());
       case TEST_RESTORE -> RestoreView.tested(job);
