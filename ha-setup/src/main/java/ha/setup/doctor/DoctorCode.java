@@ -10,11 +10,14 @@ import ha.model.message.Coded;
 public enum DoctorCode implements Coded {
   BACKUP_MISSING,
   BACKUP_OUTDATED,
+  BACKUP_ROUND_TOO_LONG,
+  BACKUPS_NOT_VERIFIED,
   CERTIFICATE_EXPIRED,
   CERTIFICATE_EXPIRING,
   CLUSTER_NOT_CHECKED,
   CLUSTER_WITHOUT_QUORUM,
   DAEMON_NOT_A_SERVICE,
+  DRBD_VERSION_LIMITED,
   /** The same code as the alert. */
   FAILOVER_AT_RISK,
   FAILOVER_NOT_CHECKED,
@@ -24,7 +27,8 @@ public enum DoctorCode implements Coded {
   OTHER_CLUSTER_PROBLEM,
   SERVICE_NOT_RUNNING,
   UPGRADE_PENDING,
-  VERSIONS_DIFFER;
+  VERSIONS_DIFFER,
+  VM_NOT_BACKED_UP;
 
   /** False if ignoring the code would make a cluster that does not work look healthy. */
   public static boolean mayBeIgnored(Code code) {

@@ -32,7 +32,8 @@ public record DoctorReport(
     List<DoctorFinding> findings,
     List<DoctorFinding> ignored,
     List<FailurePrediction> whatIf,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupHealth> backups) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupHealth> backups,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DurationEstimate> estimates) {
   private static final int MAX_CODES_IN_SUMMARY = 3;
 
   /** The states of a Nagios plugin. */
@@ -44,8 +45,13 @@ public record DoctorReport(
   }
 
   public static DoctorReport of(
-      DoctorFacts facts, List<FailurePrediction> whatIf, Duration maxBackupAge, List<Code> ignore) {
+      DoctorFacts facts,
+      List<FailurePrediction> whatIf,
+      Optional<SizeDiagnosis> sizes,
+      Duration maxBackupAge,
+      List<Code> ignore) {
     List<DoctorFinding> all = new ArrayList<>(ClusterDiagnosis.of(facts));
+    sizes.map(SizeDiagnosis::findings).ifPresent(all::addAll);
     HostDiagnosis.of(facts, maxBackupAge).stream()
         .filter(finding -> !isInStatus(finding, facts.status()))
         .forEach(all::add);
@@ -73,7 +79,14 @@ public record DoctorReport(
                 checked.size(),
                 Phrases.counted(facts.status().nodes().size(), "node"));
     return new DoctorReport(
-        state, summary, checked, List.copyOf(all), ignored, whatIf, facts.status().backups());
+        state,
+        summary,
+        checked,
+        List.copyOf(all),
+        ignored,
+        whatIf,
+        facts.status().backups(),
+        sizes.map(SizeDiagnosis::estimates).orElse(List.of()));
   }
 
   /** The report if the local daemon did not provide the status. */
@@ -85,6 +98,7 @@ public record DoctorReport(
         DoctorState.UNKNOWN + ": " + finding.text(),
         List.of(),
         List.of(finding),
+        List.of(),
         List.of(),
         List.of(),
         List.of());

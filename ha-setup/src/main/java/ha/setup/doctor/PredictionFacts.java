@@ -136,10 +136,8 @@ public record PredictionFacts(
         .findFirst();
   }
 
-  /** The total in the status leaves out the vote of a suspended witness. */
   private Electorate voters() {
-    Electorate all = Electorate.of(definitions);
-    return status.quorum().total() < all.votesOfAll() ? all.withoutWitnessVote() : all;
+    return Electorate.of(definitions).withTotal(status.quorum().total());
   }
 
   boolean isTieBreakerSuspended() {

@@ -17,11 +17,13 @@ import ha.model.definition.Definitions;
 import ha.model.ledger.Revision;
 import ha.model.yaml.YamlReader;
 import ha.model.yaml.syntax.Finding;
+import ha.policy.options.QuartzCron;
 import ha.setup.doctor.DoctorFacts;
 import ha.setup.doctor.DoctorFacts.TimedCheckup;
 import ha.setup.doctor.FailurePrediction;
 import ha.setup.doctor.FailurePredictor;
 import ha.setup.doctor.PredictionFacts;
+import ha.setup.doctor.SizeDiagnosis;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -53,11 +55,7 @@ record DoctorCollector(Context context, Session session) {
 
   /** Empty if a request fails. */
   List<FailurePrediction> whatIf(DoctorFacts facts) {
-    Optional<Definitions> definitions =
-        session
-            .attempt(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()))
-            .done()
-            .flatMap(revision -> YamlReader.definitionsIn("configuration", revision.yaml()));
+    Optional<Definitions> definitions = definitions();
     Optional<NodeAttributes> attributes = session.attempt(Endpoints.ATTRIBUTES).done();
     Optional<ManagedVolumeList> managed = session.attempt(Endpoints.MANAGED_VOLUMES).done();
     if (definitions.isEmpty() || attributes.isEmpty()) {
@@ -69,6 +67,22 @@ record DoctorCollector(Context context, Session session) {
             definitions.get(),
             attributes.get(),
             managed.map(ManagedVolumeList::volumes).orElse(List.of())));
+  }
+
+  Optional<SizeDiagnosis> sizes(ClusterStatus status) {
+    return definitions()
+        .flatMap(definitions ->
+            session
+                .attempt(Endpoints.MANAGED_VOLUMES)
+                .done()
+                .map(managed -> new SizeDiagnosis(status, definitions, managed, new QuartzCron())));
+  }
+
+  private Optional<Definitions> definitions() {
+    return session
+        .attempt(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()))
+        .done()
+        .flatMap(revision -> YamlReader.definitionsIn("configuration", revision.yaml()));
   }
 
   private static boolean isOnline(NodeStatus node) {

@@ -71,7 +71,8 @@ public final class DoctorCommand implements Callable<Integer> {
         DoctorCollector collector = new DoctorCollector(context, session);
         DoctorFacts facts = collector.collect(status);
         yield show(
-            DoctorReport.of(facts, collector.whatIf(facts), maxBackupAge, ignored),
+            DoctorReport.of(
+                facts, collector.whatIf(facts), collector.sizes(status), maxBackupAge, ignored),
             status.at(),
             status.quorum().held() ? ExitCode.CONDITION_FALSE : ExitCode.NO_QUORUM);
       }

@@ -7,9 +7,11 @@ import ha.cli.status.BackupAges;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;
+import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.message.Fix;
 import ha.setup.doctor.DoctorReport;
+import ha.setup.doctor.DurationEstimate;
 import ha.setup.doctor.FailurePrediction;
 import ha.setup.doctor.FailurePrediction.FailedPart;
 import java.time.Instant;
@@ -40,6 +42,7 @@ final class DoctorView {
       section(page, "Ignored", report.ignored());
     }
     backups(page, report.backups(), new BackupAges(now));
+    estimates(page, report.estimates());
     whatIf(page, report.whatIf());
     if (!report.findings().isEmpty()) {
       page.gap().remark("To read more about a finding, run: hactl explain --code CODE");
@@ -115,5 +118,18 @@ final class DoctorView {
       page.add(
           Line.of(Tone.FAINT, "    do     "), Line.of(Tone.COMMAND, Fix.text(finding.fixes())));
     }
+  }
+
+  private static void estimates(Page page, List<DurationEstimate> estimates) {
+    if (estimates.isEmpty()) {
+      return;
+    }
+    Table table = Table.of(3);
+    estimates.forEach(one ->
+        table.row(
+            Line.of(one.label()),
+            Line.of(Times.rough(one.duration())),
+            Line.of(Tone.FAINT, one.basis())));
+    table.onto(page.heading("Estimated durations"), 2);
   }
 }

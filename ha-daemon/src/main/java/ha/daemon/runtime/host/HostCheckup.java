@@ -11,6 +11,7 @@ import ha.daemon.call.ApiReply;
 import ha.daemon.call.DaemonError;
 import ha.daemon.http.ConsoleExpiry;
 import ha.host.domain.TypedVms;
+import ha.host.drbd.ProcDrbd;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.ledger.Revision;
@@ -21,6 +22,7 @@ import ha.model.yaml.YamlReader;
 import ha.setup.doctor.DoctorCode;
 import ha.setup.preflight.LiveHost;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,7 +69,11 @@ public record HostCheckup(NodeConfig config, Function<ApiCall, CompletableFuture
                   "correct the files that 'console-certificate' and 'console-key' name in"
                       + " had.yaml")));
     }
-    return LiveHost.here(config, typedVms().resolve(definitions)).check(findings, console);
+    TypedVms vms = typedVms();
+    if (!vms.equals(TypedVms.NONE)) {
+      drbdLimits(Path.of("/proc/drbd")).ifPresent(findings::add);
+    }
+    return LiveHost.here(config, vms.resolve(definitions)).check(findings, console);
   }
 
   /** The migration addresses of these VMs are only in the cluster state. */
@@ -99,5 +105,22 @@ public record HostCheckup(NodeConfig config, Function<ApiCall, CompletableFuture
                 Optional.empty(),
                 problem.text(),
                 List.of(Fix.advice(problem.remedy()))));
+  }
+
+  /** An owner must not learn only after a disaster that a restore needs another platform. */
+  static Optional<DoctorFinding> drbdLimits(Path procDrbd) {
+    try {
+      return new ProcDrbd(Files.readString(procDrbd)).isDrbd9()
+          ? Optional.of(
+              DoctorFinding.warning(
+                  DoctorCode.DRBD_VERSION_LIMITED,
+                  "with DRBD 9, a backup cannot be restored on a single server, and snapshots,"
+                      + " growth and disk replacement are untested",
+                  Fix.advice(
+                      "plan a restore on two servers, or on Debian with the kernel's DRBD 8.4")))
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // The module is not loaded.
+    }
   }
 }

@@ -33,6 +33,21 @@ final class HostCheckupTest {
   }
 
   @Test
+  void onlyDrbd9GetsAWarning(@TempDir Path root) throws IOException {
+    Path file = root.resolve("drbd");
+    assertThat(HostCheckup.drbdLimits(file)).isEmpty();
+    assertThat(
+            HostCheckup.drbdLimits(
+                Files.writeString(file, "version: 8.4.11 (api:1/proto:86-101)\n")))
+        .isEmpty();
+    assertThat(
+            HostCheckup.drbdLimits(Files.writeString(file, "version: 9.3.3\n"))
+                .orElseThrow()
+                .text())
+        .contains("cannot be restored");
+  }
+
+  @Test
   void hungCheckupIsNotStartedAgainAndFinishedOneIsNotReused() {
     AtomicInteger runs = new AtomicInteger();
     CompletableFuture<ApiReply> result = new CompletableFuture<>();

@@ -1,0 +1,235 @@
+package ha.setup.doctor;
+
+import ha.api.ClusterStatus;
+import ha.api.DoctorFinding;
+import ha.api.ResourceStatus;
+import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.Sizes;
+import ha.model.backup.BackupSettings;
+import ha.model.backup.BackupSubject;
+import ha.model.backup.BackupSubject.SubjectKind;
+import ha.model.backup.CronTimes;
+import ha.model.definition.Definitions;
+import ha.model.definition.MigrationSettings;
+import ha.model.definition.ResyncRates;
+import ha.model.ledger.BackupCoverage;
+import ha.model.message.Fix;
+import ha.model.volume.ManagedVolume;
+import ha.setup.doctor.DurationEstimate.LongWork;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The findings about backups, and the estimates, that follow from the sizes of the VMs. */
+public record SizeDiagnosis(
+    ClusterStatus status, Definitions definitions, ManagedVolumeList managed, CronTimes times) {
+  private static final long MIB = 1 << 20;
+
+  /** The payload of 1 GbE. */
+  private static final long LINK_RATE = 110 * MIB;
+
+  /** Enough scheduled times to find the shortest interval of a weekly schedule. */
+  private static final int SAMPLED_RUNS = 8;
+
+  List<DoctorFinding> findings() {
+    List<DoctorFinding> found = new ArrayList<>();
+    List<String> unprotected =
+        subjects()
+            .filter(subject -> subject.kind() == SubjectKind.VM && !isBackedUp(subject))
+            .map(BackupSubject::name)
+            .toList();
+    Optional<BackupSettings> backup = definitions.backup();
+    if (!unprotected.isEmpty()) {
+      found.add(
+          DoctorFinding.warning(
+              DoctorCode.VM_NOT_BACKED_UP,
+              "these VMs have no backup, and none is scheduled: "
+                  + Phrases.few(unprotected, 5, ", "),
+              backup.isEmpty()
+                  ? Fix.hactl("vm", "backup", "setup", "REPOSITORY")
+                  : Fix.hactl("vm", "backup", "run", unprotected.getFirst())));
+    }
+    backup
+        .filter(_ -> subjects().findAny().isPresent())
+        .ifPresent(settings -> {
+          unverified(settings).ifPresent(found::add);
+          overrun(settings).ifPresent(found::add);
+        });
+    return found;
+  }
+
+  /** The VMs and the volumes with a file system. */
+  private Stream<BackupSubject> subjects() {
+    return BackupCoverage.subjects(definitions, managed.vms(), managed.volumes()).stream()
+        .filter(subject -> subject.kind() != SubjectKind.CLUSTER);
+  }
+
+  private boolean isBackedUp(BackupSubject subject) {
+    return definitions.backup().flatMap(settings -> settings.scheduleOf(subject)).isPresent()
+        || status.backups().stream()
+            .anyMatch(
+                health -> health.subject().equals(subject) && health.lastBackup().isPresent());
+  }
+
+  private static Optional<DoctorFinding> unverified(BackupSettings settings) {
+    List<String> missing = new ArrayList<>();
+    Fix fix = Fix.hactl("vm", "backup", "setup");
+    if (settings.checkParts().isEmpty()) {
+      missing.add("the repository is never read to find damaged data");
+      fix = fix.with("--check-days").with("30");
+    }
+    if (settings.restoreTest().schedule().isEmpty()) {
+      missing.add("no restore test is scheduled");
+      fix = fix.with("--test-schedule").with("0 16 * * SAT").with("--test-count").with("1");
+    }
+    return missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            DoctorFinding.warning(
+                DoctorCode.BACKUPS_NOT_VERIFIED, String.join(", and ", missing), fix));
+  }
+
+  /**
+   * A server is overloaded if the shares of its time that its backups need add up to more than 1.
+   */
+  private Optional<DoctorFinding> overrun(BackupSettings settings) {
+    double load =
+        busiestServer(
+            settings,
+            subject ->
+                settings
+                    .scheduleOf(subject)
+                    .flatMap(cron -> shortestInterval(cron, settings.zone()))
+                    .map(interval -> 1.0 / interval.toSeconds())
+                    .orElse(0.0));
+    return load / backupRate(settings) <= 1
+        ? Optional.empty()
+        : Optional.of(
+            DoctorFinding.warning(
+                DoctorCode.BACKUP_ROUND_TOO_LONG,
+                "the backups cannot keep up with their schedule: a server would have to read %s per second"
+                    .formatted(Sizes.rounded((long) load)),
+                Fix.advice(
+                    "give large VMs a less frequent schedule under 'backup: schedules', or raise"
+                        + " 'max-rate'")));
+  }
+
+  private Optional<Duration> shortestInterval(String cron, String zone) {
+    List<Instant> runs =
+        Stream.iterate(
+                times.next(cron, zone, status.at()),
+                Optional::isPresent,
+                run -> run.flatMap(at -> times.next(cron, zone, at)))
+            .limit(SAMPLED_RUNS)
+            .flatMap(Optional::stream)
+            .toList();
+    return IntStream.range(1, runs.size())
+        .mapToObj(i -> Duration.between(runs.get(i - 1), runs.get(i)))
+        .min(Comparator.naturalOrder());
+  }
+
+  /**
+   * The weighted size of the backups that one server stores. That is the one with the Secondary.
+   */
+  private double busiestServer(BackupSettings settings, ToDoubleFunction<BackupSubject> weight) {
+    Map<NodeName, Double> bytes = new TreeMap<>();
+    for (BackupSubject subject : subjects().filter(settings::includes).toList()) {
+      for (ManagedVolume volume : managed.volumes()) {
+        if (volume.id().equals(subject.source()) && !volume.isOldReplica()) {
+          Optional<NodeName> host =
+              host(
+                  subject.kind() == SubjectKind.VM
+                      ? new ResourceId(subject.name())
+                      : volume.mountResource());
+          NodeName node =
+              volume.nodes().stream()
+                  .min(Comparator.comparing(one -> host.equals(Optional.of(one))))
+                  .orElseThrow();
+          bytes.merge(node, weight.applyAsDouble(subject) * size(volume), Double::sum);
+        }
+      }
+    }
+    return bytes.values().stream().max(Comparator.naturalOrder()).orElse(0.0);
+  }
+
+  private Optional<NodeName> host(ResourceId resource) {
+    return status.resource(resource).flatMap(ResourceStatus::activeNode);
+  }
+
+  private static long size(ManagedVolume volume) {
+    return volume.disks().stream().mapToLong(ManagedVolume::bytes).sum();
+  }
+
+  private static long backupRate(BackupSettings settings) {
+    return settings.bytesPerSecond().orElse(LINK_RATE);
+  }
+
+  List<DurationEstimate> estimates() {
+    List<DurationEstimate> all = new ArrayList<>();
+    definitions
+        .backup()
+        .ifPresent(settings ->
+            add(
+                all,
+                LongWork.BACKUP_ROUND,
+                Optional.empty(),
+                (long) busiestServer(settings, _ -> 1),
+                backupRate(settings),
+                "on the busier server"));
+    long migrationRate =
+        MigrationSettings.of(definitions).bandwidth().map(mib -> mib * MIB).orElse(LINK_RATE);
+    for (NodeName node : definitions.servers()) {
+      long memory =
+          managed.vms().stream()
+              .filter(vm -> host(vm.name()).equals(Optional.of(node)))
+              .mapToLong(vm -> vm.spec().memoryBytes())
+              .sum();
+      add(
+          all,
+          LongWork.DRAIN,
+          Optional.of(node),
+          definitions.servers().size() > 1 ? memory : 0,
+          migrationRate,
+          "of idle guests' memory");
+    }
+    long replicated =
+        managed.volumes().stream()
+            .filter(volume -> !volume.isSingle())
+            .mapToLong(SizeDiagnosis::size)
+            .sum();
+    add(
+        all,
+        LongWork.FULL_RESYNCHRONIZATION,
+        Optional.empty(),
+        replicated,
+        ResyncRates.of(definitions).minimum() * MIB,
+        "of busy volumes");
+    return all;
+  }
+
+  private static void add(
+      List<DurationEstimate> all,
+      LongWork work,
+      Optional<NodeName> node,
+      long bytes,
+      long rate,
+      String which) {
+    if (bytes > 0) {
+      String basis =
+          "%s %s, at %s per second".formatted(Sizes.rounded(bytes), which, Sizes.rounded(rate));
+      all.add(
+          new DurationEstimate(work, node, Duration.ofSeconds(Math.ceilDiv(bytes, rate)), basis));
+    }
+  }
+}
