@@ -25,7 +25,9 @@ record Arguments(
     Variant variant,
     boolean variants,
     boolean rough,
-    boolean compare, boolean year, int threads,
+    boolean compare,
+    boolean year,
+    int threads,
     boolean shrink,
     boolean keepGoing) {
   static final String USAGE =
@@ -56,7 +58,8 @@ record Arguments(
     Variant variant = Variant.SOUND;
     boolean variants = false;
     boolean rough = false;
-    boolean compare = false; boolean year = false;
+    boolean compare = false;
+    boolean year = false;
     int threads = 2;
     boolean shrink = true;
     boolean keepGoing = false;
@@ -69,7 +72,8 @@ record Arguments(
         case "--vms" -> kind = RunKind.VMS;
         case "--variants" -> variants = true;
         case "--compare" -> compare = true;
-        case "--year" -> year = true; case "--rough" -> rough = true;
+        case "--year" -> year = true;
+        case "--rough" -> rough = true;
         case "--no-shrink" -> shrink = false;
         case "--keep-going" -> keepGoing = true;
         case "--seeds" -> seeds = number(args, ++i, 1, Long.MAX_VALUE);
@@ -95,7 +99,10 @@ record Arguments(
         variant,
         variants,
         rough,
-        compare, year, threads, shrink && !compare && !year,
+        compare,
+        year,
+        threads,
+        shrink && !compare && !year,
         keepGoing);
   }
 
@@ -104,7 +111,8 @@ record Arguments(
     return "simulate --seed "
         + seed
         + " --trace"
-        + (compare ? " --compare" : "") + (year ? " --year" : "")
+        + (compare ? " --compare" : "")
+        + (year ? " --year" : "")
         + (witness ? " --witness" : "")
         + (kind == RunKind.SERVICES ? "" : " --" + Spelling.of(kind))
         + (nodes > 0 ? " --nodes " + nodes : "")

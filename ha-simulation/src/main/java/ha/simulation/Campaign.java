@@ -67,9 +67,20 @@ final class Campaign {
     if (arguments.year()) {
       SimulatedYear year = new SimulatedYear(order.seed());
       Optional<Violation> violation = year.run(365, List.of(Incident.values()));
-      return new Run(order.seed(), 2, violation, 0, 0, year.elapsed(), Duration.ZERO, year.counters(), List.of(), List.of());
+      return new Run(
+          order.seed(),
+          2,
+          violation,
+          0,
+          0,
+          year.elapsed(),
+          Duration.ZERO,
+          year.counters(),
+          List.of(),
+          List.of());
     }
-    return arguments.compare() ? new PairComparison(order.seed(), order.variant(), order.traced()).run()
+    return arguments.compare()
+        ? new PairComparison(order.seed(), order.variant(), order.traced()).run()
         : new Simulation(order).run();
   }
 

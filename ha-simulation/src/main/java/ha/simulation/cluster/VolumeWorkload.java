@@ -143,6 +143,7 @@ public enum VolumeWorkload {
         Optional.empty(),
         new TreeMap<>(),
         Optional.of(kvm),
+        Optional.empty(),
         Optional.empty());
   }
 }

@@ -102,7 +102,7 @@ final class SimulatedJobs implements JobEnvironment {
 
   private <Q extends Record, A> void call(
       Endpoint<Q, A> endpoint, Q request, Consumer<A> answer, Consumer<ApiError> error) {
-    ApiCall call = ApiCall.to(endpoint, Json.text(request), "had@" + machine);
+    ApiCall call = ApiCall.to(endpoint, Json.text(request), Job.DAEMON + machine);
     // Outside the task, because the scheduler would only log a failure of the core or of an oracle.
     daemon.later(
         Duration.ZERO,

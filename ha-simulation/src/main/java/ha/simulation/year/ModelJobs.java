@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Drives the job engine and the schedules, and skips the time in which nothing happens. */
 final class ModelJobs {
   /** The real schedules are checked more often, which matters little beside jobs of hours. */
-  private static final Duration TICK = Duration.ofMinutes(20);
+  private static final Duration TICK = Duration.ofHours(1);
 
   private record Work(Job.StepId step, NodeName node) {}
 
@@ -62,7 +62,7 @@ final class ModelJobs {
     for (JobSchedule.DueRequest due : schedule.due().apply(cluster.scheduleInput())) {
       boolean started = false;
       try {
-        started = cluster.submit(due.request(), "had@" + cluster.leader()).job().isPresent();
+        started = cluster.submit(due.request(), Job.DAEMON + cluster.leader()).job().isPresent();
       } catch (Refusal e) {
         counters.count("postponed: " + schedule.name());
       }

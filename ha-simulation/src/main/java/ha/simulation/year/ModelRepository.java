@@ -38,6 +38,7 @@ final class ModelRepository {
   private final Map<String, ModelBackup> backups = new LinkedHashMap<>();
   private final Map<BackupSubject, List<Long>> onDisk = new HashMap<>();
   private final Set<Long> damaged = new TreeSet<>();
+  private final Set<Long> missing = new TreeSet<>();
   private long nextBlob;
 
   ModelRepository(Dice dice) {
@@ -45,14 +46,19 @@ final class ModelRepository {
   }
 
   StoredBackup store(String id, BackupManifest manifest, Instant now) {
-    List<Long> old = onDisk.getOrDefault(manifest.subject(), List.of(nextBlob++, nextBlob++));
+    List<Long> old = onDisk.getOrDefault(manifest.subject(), List.of(newBlob(), newBlob()));
     List<Long> blobs =
         List.of(
-            dice.chance(0.02) ? nextBlob++ : old.getFirst(),
-            dice.chance(0.1) ? nextBlob++ : old.getLast());
+            dice.chance(0.02) ? newBlob() : old.getFirst(),
+            dice.chance(0.1) ? newBlob() : old.getLast());
     onDisk.put(manifest.subject(), blobs);
+    blobs.forEach(missing::remove);
     backups.put(id, new ModelBackup(id, manifest, blobs, now));
     return StoredBackup.of(id, manifest);
+  }
+
+  private long newBlob() {
+    return nextBlob++;
   }
 
   /** Oldest first. */
@@ -68,12 +74,16 @@ final class ModelRepository {
 
   boolean isRestorable(String id) {
     ModelBackup backup = backups.get(id);
-    return backup != null && Collections.disjoint(backup.blobs(), damaged);
+    return backup != null
+        && Collections.disjoint(backup.blobs(), damaged)
+        && Collections.disjoint(backup.blobs(), missing);
   }
 
   /** Changes one bit in the data of a subject's newest backup. */
   void damage(String name) {
-    of(name).reversed().stream().findFirst().ifPresent(last -> damaged.add(dice.pick(last.blobs())));
+    of(name).reversed().stream()
+        .findFirst()
+        .ifPresent(last -> damaged.add(dice.pick(last.blobs())));
   }
 
   boolean isDamaged() {
@@ -84,8 +94,12 @@ final class ModelRepository {
   RepositoryContents contents() throws IOException {
     List<ListedSnapshot> listed = new ArrayList<>();
     for (ModelBackup backup : backups.values()) {
-      listed.add(new ListedSnapshot(backup.id(), RepositoryContents.manifestTags(backup.manifest())));
-      backup.manifest().files().forEach(file -> listed.add(new ListedSnapshot(file.snapshot(), List.of())));
+      listed.add(
+          new ListedSnapshot(backup.id(), RepositoryContents.manifestTags(backup.manifest())));
+      backup
+          .manifest()
+          .files()
+          .forEach(file -> listed.add(new ListedSnapshot(file.snapshot(), List.of())));
     }
     return new RepositoryContents(
         listed.stream().map(Json::text).collect(Collectors.joining(",", "[", "]")), true);
@@ -93,5 +107,21 @@ final class ModelRepository {
 
   void forget(List<String> snapshots) {
     snapshots.forEach(backups::remove);
+  }
+
+  boolean hasDamageIn(int part, int parts) {
+    return backups.values().stream()
+        .flatMap(backup -> backup.blobs().stream())
+        .anyMatch(blob -> damaged.contains(blob) && blob % parts == part - 1);
+  }
+
+  void removeDamagedData() {
+    missing.addAll(damaged);
+    damaged.clear();
+  }
+
+  void forgetBrokenBackups() {
+    backups.values().removeIf(backup -> !Collections.disjoint(backup.blobs(), missing));
+    damageReported = false;
   }
 }

@@ -28,6 +28,8 @@ record ModelSteps(ReferenceCluster cluster, ModelRepository repository, YearOrac
   private static final long MIB = 1 << 20;
   private static final long LINK_RATE = 100 * MIB;
 
+  private static final long REPOSITORY_BYTES = 7L << 40;
+
   /** DRBD's minimum rate, which applies while the guest uses the disk. */
   private static final long VERIFY_RATE = 20 * MIB;
 
@@ -38,6 +40,8 @@ record ModelSteps(ReferenceCluster cluster, ModelRepository repository, YearOrac
           case STORE_DISK -> bytes / LINK_RATE;
           case VERIFY -> bytes / VERIFY_RATE;
           case VERIFY_BACKUP -> testedBytes(job) / LINK_RATE;
+          case REMOVE_DAMAGED_DATA -> REPOSITORY_BYTES / LINK_RATE;
+          case READ_REPOSITORY -> REPOSITORY_BYTES / 30 / LINK_RATE;
           case PRUNE_REPOSITORY -> 1800;
           case DELETE_BACKUPS, BOOT_BACKUP -> 300;
           case JobAction _ -> 2;
@@ -56,7 +60,7 @@ record ModelSteps(ReferenceCluster cluster, ModelRepository repository, YearOrac
     try {
       return new StepOutcome.StepDone(result(job, node));
     } catch (IOException e) {
-      return new StepOutcome.StepFailed(String.valueOf(e.getMessage()));
+      return StepOutcome.StepFailed.of(e);
     }
   }
 
@@ -73,6 +77,7 @@ record ModelSteps(ReferenceCluster cluster, ModelRepository repository, YearOrac
       }
       case STORE_MANIFEST -> store(job, node, SnapshotFindings.taken(job).created());
       case STORE_CLUSTER_FILES -> store(job, node, job.changed());
+      case READ_REPOSITORY, REMOVE_DAMAGED_DATA, DELETE_BROKEN_BACKUPS -> check(job);
       case DELETE_BACKUPS -> delete(job);
       case VERIFY_BACKUP -> {
         requirePresent();
@@ -129,10 +134,25 @@ record ModelSteps(ReferenceCluster cluster, ModelRepository repository, YearOrac
         new ManifestStored(repository.store("backup-" + job.id(), manifest, cluster.now)));
   }
 
+  private JobResult check(Job job) throws IOException {
+    requirePresent();
+    switch (job.step().orElseThrow().action()) {
+      case REMOVE_DAMAGED_DATA -> repository.removeDamagedData();
+      case DELETE_BROKEN_BACKUPS -> repository.forgetBrokenBackups();
+      case JobAction _ -> {
+        PruneDetail prune = job.plan().detail(PruneDetail.class).orElseThrow();
+        requireIntact(
+            !repository.hasDamageIn(
+                prune.part().orElseThrow(), prune.settings().checkParts().orElseThrow()));
+      }
+    }
+    return JobResult.NONE;
+  }
+
   private JobResult delete(Job job) throws IOException {
     requireWritable();
     PruneDetail prune = job.plan().detail(PruneDetail.class).orElseThrow();
-    BackupExpiry expiry = BackupExpiry.of(prune, repository.contents());
+    BackupExpiry expiry = BackupExpiry.of(prune, repository.contents(), job.changed());
     oracle.deleting(expiry.snapshots());
     repository.forget(expiry.snapshots());
     return JobResult.of(expiry.result());

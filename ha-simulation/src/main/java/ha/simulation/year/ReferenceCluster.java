@@ -64,7 +64,9 @@ final class ReferenceCluster {
         bob-bmc: {agent: ipmi, address: 10.0.9.2, user: ha, password-file: secrets/bmc}
       backup:
         repository: /mnt/nas
-        test-schedule: "0 0 16 ? * SAT"
+        check-days: 30
+        test-schedule: "0 16 * * SAT"
+        test-count: 1
       vms:
       """;
 
@@ -175,7 +177,8 @@ final class ReferenceCluster {
     }
     return Replica.of(record.attributes(), resource, node)
         .filter(_ -> record.volume(resource).isPresent())
-        .map(one -> one.isPrimary() ? ResourceStatus.State.PROMOTED : ResourceStatus.State.UNPROMOTED)
+        .map(one ->
+            one.isPrimary() ? ResourceStatus.State.PROMOTED : ResourceStatus.State.UNPROMOTED)
         .orElse(ResourceStatus.State.STOPPED);
   }
 
@@ -196,7 +199,8 @@ final class ReferenceCluster {
   }
 
   JobAnswer submit(VolumeRequest request, String author) throws Refusal {
-    var group = new HostInventory.VolumeGroup("ha", 4L << 40, 4 << 20, true, false, new TreeMap<>());
+    var group =
+        new HostInventory.VolumeGroup("ha", 4L << 40, 4 << 20, true, false, new TreeMap<>());
     List<HostInventory> hosts =
         members.stream()
             .map(node ->

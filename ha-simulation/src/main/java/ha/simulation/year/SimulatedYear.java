@@ -4,12 +4,16 @@ import ha.api.Refusal;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.ChangeVm;
 import ha.api.job.VolumeRequest.CreateSnapshot;
+import ha.api.job.VolumeRequest.PruneBackups;
 import ha.api.job.VolumeRequest.RemoveSnapshot;
+import ha.api.job.VolumeRequest.RepairBackups;
+import ha.backup.BackupProblems;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobState;
 import ha.model.key.Spelling;
+import ha.model.message.ProblemKind;
 import ha.simulation.fault.Injector;
 import ha.simulation.oracle.Violation;
 import ha.simulation.time.Dice;
@@ -61,6 +65,7 @@ public final class SimulatedYear {
     cluster.reportReplicas();
     while (elapsed().toDays() < days && oracle.violations.isEmpty()) {
       pass(hours(24, 10 * 24));
+      followAlerts();
       if (!incidents.isEmpty()) {
         Incident incident = dice.pick(incidents);
         counters.count(Injector.COUNTER_PREFIX + Spelling.of(incident));
@@ -79,7 +84,8 @@ public final class SimulatedYear {
   }
 
   private void play(Incident incident) {
-    ResourceId vm = dice.chance(0.3) ? ReferenceCluster.VMS.getFirst() : dice.pick(ReferenceCluster.VMS);
+    ResourceId vm =
+        dice.chance(0.3) ? ReferenceCluster.VMS.getFirst() : dice.pick(ReferenceCluster.VMS);
     switch (incident) {
       case PATCH_DAY ->
           ReferenceCluster.SERVERS.forEach(node -> lose(node, Duration.ofMinutes(20), HOUR));
@@ -104,11 +110,30 @@ public final class SimulatedYear {
         request(new RemoveSnapshot(vm, "before-update"));
       }
       case LARGER_DISK -> {
-        long gib = cluster.record().volume(ReferenceCluster.volumeOf(vm)).orElseThrow().bytes() >> 30;
+        long gib =
+            cluster.record().volume(ReferenceCluster.volumeOf(vm)).orElseThrow().bytes() >> 30;
         request(ChangeVm.of(vm, Map.of("disks.root.size", (gib + 1) + "G"), List.of()));
         oracle.disturbed();
       }
     }
+  }
+
+  /** The owner reads the alerts every few days, and does what they say. */
+  private void followAlerts() {
+    if (hasProblem(BackupProblems.BackupRepositoryDamaged.class)) {
+      request(new RepairBackups(), Duration.ofDays(1));
+      oracle.disturbed();
+    }
+    if (hasProblem(BackupProblems.BackupInFuture.class)) {
+      for (String id : cluster.coverage().repository().orElseThrow().misdated()) {
+        request(new PruneBackups(Optional.of(id), false), Duration.ofDays(1));
+        oracle.disturbed();
+      }
+    }
+  }
+
+  private boolean hasProblem(Class<? extends ProblemKind> kind) {
+    return cluster.problems().stream().anyMatch(problem -> problem.is(kind));
   }
 
   private Duration hours(int minimum, int maximum) {
@@ -133,12 +158,17 @@ public final class SimulatedYear {
     cluster.skew = Duration.ZERO;
   }
 
-  /** No scheduled job may refuse a person's request, or delay it for long. */
   private void request(VolumeRequest request) {
+    request(request, HOUR);
+  }
+
+  /** No scheduled job may refuse a person's request, or delay it for long. */
+  private void request(VolumeRequest request, Duration limit) {
     try {
       long id = cluster.submit(request, ReferenceCluster.OWNER).job().orElseThrow().id();
-      Instant deadline = cluster.now.plus(HOUR);
-      while (cluster.record().job(id).orElseThrow().state().isActive() && cluster.now.isBefore(deadline)) {
+      Instant deadline = cluster.now.plus(limit);
+      while (cluster.record().job(id).orElseThrow().state().isActive()
+          && cluster.now.isBefore(deadline)) {
         jobs.advance();
       }
       Job job = cluster.record().job(id).orElseThrow();

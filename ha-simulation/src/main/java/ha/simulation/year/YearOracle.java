@@ -11,6 +11,7 @@ import ha.storage.plan.VolumeJobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +23,9 @@ final class YearOracle {
   /** After a fault, the next regular round must have made up for it. */
   private static final Duration RECOVERY = Duration.ofDays(2);
 
-  /** The nightly round starts at 02:00, and one server alone needs 14 hours for it. */
+  private static final Duration START_OF_ROUND = Duration.ofHours(2);
+
+  /** The hour by which the nightly round has ended. One server alone needs 14 hours for it. */
   private static final int END_OF_ROUND = 20;
 
   /** One day, the longest grace period of an alert, and a round. */
@@ -51,7 +54,8 @@ final class YearOracle {
   }
 
   void report(String rule, String text) {
-    violations.add(new Violation(rule, text, Duration.between(ReferenceCluster.START, cluster.now)));
+    violations.add(
+        new Violation(rule, text, Duration.between(ReferenceCluster.START, cluster.now)));
   }
 
   /** A fault or a person's request may have delayed the backups until now. */
@@ -97,12 +101,17 @@ final class YearOracle {
     if (!repository.isDamaged() || !problems.isEmpty()) {
       lastIntact = cluster.now;
     } else if (isOlder(lastIntact, MAX_HIDDEN_DAMAGE)) {
-      report("S18", "damaged backups have raised no alert for " + MAX_HIDDEN_DAMAGE.toDays() + " days");
+      report(
+          "S18",
+          "damaged backups have raised no alert for " + MAX_HIDDEN_DAMAGE.toDays() + " days");
     }
     ReferenceCluster.VMS.forEach(vm -> check(vm, problems));
     for (BackupStatus status : cluster.coverage().statuses()) {
       if (status.last().filter(last -> !repository.has(last.id())).isPresent()
-          && cluster.record().activeJobs().noneMatch(job -> job.plan().kind() == JobKind.PRUNE_BACKUPS)) {
+          && cluster
+              .record()
+              .activeJobs()
+              .noneMatch(job -> job.plan().kind() == JobKind.PRUNE_BACKUPS)) {
         report("S17", "the last backup of " + status.subject().text() + " does not exist");
       }
     }
@@ -111,7 +120,8 @@ final class YearOracle {
   private void check(ResourceId vm, List<StatusProblem> problems) {
     List<ModelRepository.ModelBackup> backups = repository.of(vm.value());
     Instant newest = backups.isEmpty() ? ReferenceCluster.START : backups.getLast().made();
-    if (isOlder(lastFault, RECOVERY) && isOlder(newest, Duration.ofHours(END_OF_ROUND - 2))) {
+    if (isOlder(lastFault, RECOVERY)
+        && newest.isBefore(cluster.now.truncatedTo(ChronoUnit.DAYS).plus(START_OF_ROUND))) {
       report("S18", vm + " has missed its nightly backup without a fault");
     }
     if (isOlder(newest, MAX_SILENT_AGE)
@@ -122,7 +132,8 @@ final class YearOracle {
       report("S18", "the backups of " + vm + " do not expire");
     }
     if (isOlder(
-        verified.getOrDefault(ReferenceCluster.volumeOf(vm), ReferenceCluster.START), MAX_VERIFY_AGE)) {
+        verified.getOrDefault(ReferenceCluster.volumeOf(vm), ReferenceCluster.START),
+        MAX_VERIFY_AGE)) {
       report("S18", "the replicas of " + vm + " are no longer compared");
     }
   }
