@@ -219,6 +219,8 @@ tests:
         values: '1+0x10'
       - series: 'had_problem{job="ha",instance="a",code="snapshot-lost",resource="web"}'
         values: '1+0x10'
+      - series: 'had_problem{job="ha",instance="a",code="backup-repository-damaged"}'
+        values: '1+0x10'
       - series: 'had_problem{job="ha",instance="a",code="snapshot-old",resource="web"}'
         values: '1+0x10'
       - series: 'had_problem{job="ha",instance="b",code="backup-missed",resource="web"}'
@@ -230,6 +232,7 @@ tests:
           - {labels: 'ALERTS{alertstate="firing",alertname="HaVolumeHalfWritten",severity="critical",job="ha",resource="db"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaBackupMissed",severity="warning",job="ha",resource="web"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaBackupFailed",severity="warning",job="ha",node="b"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaBackupRepositoryProblem",severity="warning",job="ha",code="backup-repository-damaged"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaRestoreTestFailed",severity="warning",job="ha",resource="web"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaSnapshotProblem",severity="warning",job="ha",resource="web",code="snapshot-lost"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaSnapshotProblem",severity="warning",job="ha",resource="web",code="snapshot-old"}', value: 1}

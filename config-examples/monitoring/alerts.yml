@@ -130,6 +130,14 @@ groups:
           summary: 'the backup of {{ $labels.resource }}{{ $labels.node }} failed its restore test'
           description: 'hactl status shows the cause. Fix it, then run hactl vm backup test {{ $labels.resource }}{{ $labels.node }}.'
 
+      - alert: HaBackupRepositoryProblem
+        expr: max by (job, code) (had_problem{code=~"backup-repository-damaged|backup-prune-failed|backup-in-future"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'the backup repository has the problem {{ $labels.code }}'
+          description: 'hactl status shows the cause and the fix.'
+
       - alert: HaSnapshotProblem
         expr: max by (job, resource, code) (had_problem{code=~"snapshot-lost|snapshot-old"})
         for: 5m

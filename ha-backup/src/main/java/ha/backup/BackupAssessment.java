@@ -17,6 +17,8 @@ import ha.model.backup.BackupStatus.RestoreTestResult;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.backup.CronTimes;
+import ha.model.backup.RepositoryStatus;
+import ha.model.backup.RepositoryStatus.FailedJob;
 import ha.model.backup.StoredBackup;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.ledger.BackupCoverage;
@@ -36,11 +38,14 @@ public record BackupAssessment(BackupCoverage coverage, CronTimes times, Instant
   /** How late a backup may be, for example because of a reboot or another job on its volume. */
   private static final Duration GRACE = Duration.ofHours(1);
 
-  /** Backups run one at a time, and a large one takes hours. */
+  /** Each node stores one backup at a time, and a large one takes hours. */
   private static final Duration GRACE_WHILE_BUSY = Duration.ofHours(24);
 
   /** Covers the pause between two scheduled jobs. */
   private static final Duration BETWEEN_JOBS = Duration.ofMinutes(5);
+
+  /** After a wrong clock, a backup is due since the epoch. */
+  private static final Instant UNKNOWN_TIME = Instant.EPOCH.plus(Duration.ofDays(366));
 
   public List<BackupHealth> health() {
     return statuses().stream()
@@ -67,14 +72,48 @@ public record BackupAssessment(BackupCoverage coverage, CronTimes times, Instant
           .filter(test -> !test.passed())
           .ifPresent(test -> problems.add(failedTest(status.subject(), test)));
     }
+    coverage.repository().ifPresent(repository -> addProblems(repository, problems));
     return problems;
+  }
+
+  private void addProblems(RepositoryStatus repository, List<StatusProblem> problems) {
+    coverage
+        .damage()
+        .ifPresent(damage ->
+            problems.add(
+                warning(
+                    damage.foundBy(),
+                    damage.removed()
+                        ? new BackupProblems.BackupRepairRunning(
+                            damage.pending().stream().map(BackupSubject::name).toList())
+                        : new BackupProblems.BackupRepositoryDamaged(
+                            damage.foundBy().job(), damage.foundBy().cause()))));
+    repository
+        .failure()
+        .ifPresent(failed ->
+            problems.add(
+                warning(
+                    failed, new BackupProblems.BackupPruneFailed(failed.job(), failed.cause()))));
+    if (!repository.misdated().isEmpty()) {
+      problems.add(
+          StatusProblem.of(
+              Severity.WARNING,
+              new BackupProblems.BackupInFuture(
+                  repository.misdated().stream().map(StoredBackup::shorten).toList())));
+    }
+  }
+
+  private static StatusProblem warning(FailedJob since, ProblemKind kind) {
+    return StatusProblem.of(Severity.WARNING, kind)
+        .withTimes(Optional.of(since.at()), Optional.empty());
   }
 
   private List<BackupStatus> statuses() {
     return settings().stream()
         .flatMap(settings ->
             coverage.subjects().stream()
-                .map(subject -> coverage.statusOrNew(subject, settings.repository(), now)))
+                .map(
+                    subject -> coverage.statusOrNew(subject, settings.repository(), now).asOf(now)))
         .toList();
   }
 
@@ -92,9 +131,7 @@ public record BackupAssessment(BackupCoverage coverage, CronTimes times, Instant
   }
 
   private Optional<Instant> due(BackupStatus status) {
-    return settings()
-        .filter(settings -> settings.includes(status.subject()))
-        .flatMap(settings -> status.due(settings, times));
+    return settings().flatMap(settings -> status.due(settings, times));
   }
 
   private Duration grace() {
@@ -148,6 +185,7 @@ public record BackupAssessment(BackupCoverage coverage, CronTimes times, Instant
                 Optional.of(new ResourceId(subject.name())),
                 Optional.empty(),
                 kind);
-    return problem.withTimes(Optional.of(since), Optional.empty());
+    return problem.withTimes(
+        Optional.of(since).filter(time -> time.isAfter(UNKNOWN_TIME)), Optional.empty());
   }
 }

@@ -1,18 +1,24 @@
 package ha.backup;
 
 import ha.api.ApiError;
+import ha.api.Refusal;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.PruneBackups;
+import ha.api.job.VolumeRequest.RepairBackups;
 import ha.api.job.VolumeRequest.RunBackup;
 import ha.api.job.VolumeRequest.TrackBackups;
+import ha.jobs.JobPriority;
 import ha.jobs.JobSchedule;
 import ha.jobs.JobType;
 import ha.jobs.LeaderHandlers;
 import ha.jobs.LeaderStep;
 import ha.jobs.LockScope;
 import ha.model.Formats;
+import ha.model.job.BackupDetail;
 import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
+import ha.model.job.PruneDetail;
 import ha.storage.plan.VolumeJobs;
 import ha.vm.snapshot.SnapshotRecords;
 import ha.vm.snapshot.SnapshotRunner;
@@ -25,13 +31,17 @@ public final class BackupJobs {
   public static final LockScope REPOSITORY =
       new LockScope.Queueing(_ -> List.of("repository"), JobAction.WAIT_FOR_REPOSITORY);
 
-  /** Backups run one at a time. */
+  /** Each node stores one backup at a time. */
   private static final LockScope TURN =
-      new LockScope.Queueing(_ -> List.of("backup"), JobAction.WAIT_FOR_REPOSITORY);
+      new LockScope.Queueing(
+          job -> job.plan().detail(BackupDetail.class).map(BackupDetail::node).stream().toList(),
+          JobAction.WAIT_FOR_REPOSITORY);
+
+  private static final LockScope SOURCE = VolumeJobs.onePerVolume("backup");
 
   /** The engine keeps a job at this step until it has its locks. */
   private static final LeaderHandlers<LeaderStep> QUEUE =
-      new LeaderHandlers<>(step -> step).until(JobAction.WAIT_FOR_REPOSITORY, _ -> true);
+      new LeaderHandlers<>(step -> step).until(JobAction.WAIT_FOR_REPOSITORY, BackupJobs::mayBegin);
 
   private static final JobSchedule SCHEDULE =
       new JobSchedule(
@@ -47,9 +57,12 @@ public final class BackupJobs {
           onRepository(JobType.ifNeeded(RunBackup.class, BackupPlanner::new, BackupPlanner::run))
               .storedAs(JobKind.BACK_UP)
               .reads(REPOSITORY)
-              .changes(TURN, VolumeJobs.LOCK)
+              .reads(VolumeJobs.LOCK)
+              .changes(TURN, SOURCE)
+              .withPriority(JobPriority.BACKUP)
               .handledBy(BackupRunner.HANDLERS, SnapshotRecords.HANDLERS, SnapshotRunner.HANDLERS)
               .whenEnded(BackupRecords::ofBackup)
+              .whenEnded(RepositoryRecords::ofBackup)
               .dueBy(SCHEDULE),
           // It would take the disks of a running backup for leftovers, or move data that is being
           // restored.
@@ -57,8 +70,21 @@ public final class BackupJobs {
               .storedAs(JobKind.PRUNE_BACKUPS)
               .changes(REPOSITORY)
               .queriesHostsIf(_ -> false)
-              .handledBy(BackupRunner.HANDLERS)
-              .whenEnded(BackupRecords::ofPrune),
+              .withPriority(JobPriority.MAINTENANCE)
+              .handledBy(PruneRunner.HANDLERS)
+              .whenEnded(BackupRecords::ofPrune)
+              .whenEnded(RepositoryRecords::ofPrune),
+          onRepository(
+                  JobType.of(
+                      RepairBackups.class, BackupPlanner::new, (planner, _) -> planner.repair()))
+              .since(
+                  Formats.REPOSITORY_CHECKS,
+                  ApiError.upgradeRequired("a repository cannot be repaired"))
+              .storedAs(JobKind.REPAIR_BACKUPS)
+              .changes(REPOSITORY)
+              .queriesHostsIf(_ -> false)
+              .handledBy(PruneRunner.HANDLERS)
+              .whenEnded(RepositoryRecords::ofRepair),
           onRepository(
                   JobType.withoutJob(
                       TrackBackups.class, BackupPlanner::new, (planner, _) -> planner.track()))
@@ -71,6 +97,15 @@ public final class BackupJobs {
     return type.since(
             Formats.SINGLE_FAILURES, ApiError.upgradeRequired("backups are not supported"))
         .handledBy(QUEUE);
+  }
+
+  /** The job for which a prune has waited may have found damage. */
+  private static boolean mayBegin(LeaderStep step) throws Refusal {
+    JobPlan plan = step.job().plan();
+    if (plan.detail(PruneDetail.class).filter(prune -> prune.remove().isEmpty()).isPresent()) {
+      BackupPlanner.requireExpiryAllowed(step.context());
+    }
+    return true;
   }
 
   private static List<JobSchedule.DueRequest> due(JobSchedule.ScheduleInput state) {

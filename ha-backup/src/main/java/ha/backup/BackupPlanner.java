@@ -1,5 +1,6 @@
 package ha.backup;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.RequestError;
@@ -16,12 +17,17 @@ import ha.model.backup.BackupSettings;
 import ha.model.backup.BackupStatus;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.BackupSubject.SubjectKind;
+import ha.model.backup.RepositoryAddress;
+import ha.model.backup.RepositoryStatus;
+import ha.model.backup.RepositoryStatus.PartRead;
+import ha.model.backup.RepositoryStatus.RepositoryDamage;
 import ha.model.job.BackupDetail;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobStep;
 import ha.model.job.PruneDetail;
+import ha.model.job.RepairDetail;
 import ha.model.ledger.BackupCoverage;
 import ha.model.ledger.LedgerEntry;
 import ha.model.message.Fix;
@@ -29,8 +35,12 @@ import ha.model.volume.ManagedVolume;
 import ha.storage.plan.KnownVolumes;
 import ha.storage.plan.Preflight;
 import ha.vm.snapshot.SnapshotSteps;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Plans the jobs that store and delete backups. */
@@ -51,7 +61,7 @@ public record BackupPlanner(JobContext context, Preflight preflight, JobDraft dr
     BackupSettings settings = settings();
     return run.automatic()
         ? scheduled(subject(run), settings)
-        : Optional.of(backUp(subject(run), settings));
+        : Optional.of(backUp(subject(run), settings, false));
   }
 
   private BackupSettings settings() throws Refusal {
@@ -84,7 +94,7 @@ public record BackupPlanner(JobContext context, Preflight preflight, JobDraft dr
   private Optional<JobPlan> scheduled(BackupSubject subject, BackupSettings settings)
       throws Refusal {
     try {
-      return Optional.of(backUp(subject, settings));
+      return Optional.of(backUp(subject, settings, true));
     } catch (Refusal e) {
       if (!context.settled() || e.error().is(VolumeError.VOLUME_BUSY)) {
         throw e;
@@ -92,13 +102,23 @@ public record BackupPlanner(JobContext context, Preflight preflight, JobDraft dr
       BackupStatus status = coverage().statusOrNew(subject, settings.repository(), context.at());
       draft.entries.add(
           LedgerEntry.BackupChanged.to(
-              context.at(), status.failed(context.at(), 0, e.error().message(), false)));
+              context.at(),
+              status.failed(context.at(), 0, e.error().message(), false, Optional.empty())));
       draft.warnings.add(e.error().message());
       return Optional.empty();
     }
   }
 
-  private JobPlan backUp(BackupSubject subject, BackupSettings settings) throws Refusal {
+  /** The prune job checks the repository once for a whole round of scheduled backups. */
+  private JobPlan backUp(BackupSubject subject, BackupSettings settings, boolean scheduled)
+      throws Refusal {
+    Optional<RepositoryDamage> damage = coverage().damage();
+    if (damage.filter(known -> !known.removed()).isPresent()) {
+      draft.warnings.add(
+          "The repository is damaged, and this backup may reuse damaged data. Run: hactl vm backup"
+              + " repair");
+    }
+    Optional<Boolean> unchecked = Optional.of(true).filter(_ -> scheduled || damage.isPresent());
     String cluster = context.definitions().cluster().name();
     if (subject.kind() == SubjectKind.CLUSTER) {
       List<NodeName> node = List.of(new NodeName(subject.name()));
@@ -107,7 +127,7 @@ public record BackupPlanner(JobContext context, Preflight preflight, JobDraft dr
           .on(node, JobAction.CHECK_REPOSITORY, JobAction.STORE_CLUSTER_FILES)
           .undoneBy(List.of())
           .plan(JobKind.BACK_UP, List.of())
-          .with(new BackupDetail(cluster, subject, settings, Optional.empty()));
+          .with(new BackupDetail(cluster, subject, settings, Optional.empty(), unchecked));
     }
     ManagedVolume volume =
         new KnownVolumes(preflight)
@@ -118,7 +138,9 @@ public record BackupPlanner(JobContext context, Preflight preflight, JobDraft dr
                         Preflight.notReady(
                             subject.text() + " has no managed volume", Fix.hactl("volume", "list")))
                     .name());
-    SnapshotSteps snapshot = SnapshotSteps.temporary(preflight, volume);
+    SnapshotSteps snapshot =
+        SnapshotSteps.temporary(
+            preflight, volume, coverage().status(subject).flatMap(BackupStatus::failedNode));
     List<NodeName> node = List.of(snapshot.node());
     PlanBuilder steps = queued();
     // The guest is not frozen for a backup that cannot be stored.
@@ -131,36 +153,82 @@ public record BackupPlanner(JobContext context, Preflight preflight, JobDraft dr
         .undoneBy(snapshot.rollback())
         .add(snapshot.delete())
         .plan(JobKind.BACK_UP, List.of(volume))
-        .with(new BackupDetail(cluster, subject, settings, Optional.of(snapshot.spec())));
+        .with(
+            new BackupDetail(cluster, subject, settings, Optional.of(snapshot.spec()), unchecked));
   }
 
-  /** The node that stored the latest backup is preferred, because it can reach the repository. */
+  /** Any backup may be the last one that can be restored (S19). */
+  static void requireExpiryAllowed(JobContext context) throws Refusal {
+    RepositoryDamage damage =
+        new BackupCoverage(context.definitions(), context.record()).damage().orElse(null);
+    if (damage != null && !damage.isReadyForPrune()) {
+      throw new Refusal(
+          ApiError.Kind.REFUSED,
+          BackupError.BACKUP_REPAIR_NEEDED,
+          "the repository is damaged, so no backup expires until its repair has finished",
+          damage.removed() ? Fix.hactl("status") : Fix.hactl("vm", "backup", "repair"));
+    }
+  }
+
   JobPlan prune(PruneBackups request) throws Refusal {
     BackupSettings settings = settings();
-    NodeName node =
-        Stream.concat(
-                context.record().jobs().reversed().stream()
-                    .filter(job -> BackupDetail.stored(job).isPresent())
-                    .flatMap(job -> job.plan().steps().getLast().nodes().stream()),
-                context.definitions().servers().stream())
-            .filter(
-                one -> context.members().contains(one) && !context.inMaintenance().contains(one))
-            .findFirst()
-            .orElseThrow(() ->
-                new Refusal(
-                    VolumeError.VOLUME_NODE_UNAVAILABLE,
-                    "every server is offline or in maintenance mode",
-                    Fix.hactl("status")));
-
+    boolean expires = request.remove().isEmpty();
+    if (expires) {
+      requireExpiryAllowed(context);
+    }
+    List<NodeName> node = repositoryNode();
+    PlanBuilder steps = queued().undoneBy(List.of());
+    boolean endsRepair = expires && coverage().damage().isPresent();
+    Optional<Integer> part = nextPart(settings).filter(_ -> request.automatic() && !endsRepair);
+    if (endsRepair) {
+      steps.on(node, JobAction.DELETE_BROKEN_BACKUPS);
+    }
+    part.ifPresent(_ -> steps.on(node, JobAction.READ_REPOSITORY));
     List<BackupStatus> statuses =
         coverage().subjects().stream()
             .map(subject -> coverage().statusOrNew(subject, settings.repository(), context.at()))
             .toList();
+    return steps
+        .on(node, JobAction.DELETE_BACKUPS, JobAction.PRUNE_REPOSITORY)
+        .plan(JobKind.PRUNE_BACKUPS, List.of())
+        .with(new PruneDetail(settings, statuses, request.remove(), request.automatic(), part));
+  }
+
+  /** Empty if a part was already read today. */
+  private Optional<Integer> nextPart(BackupSettings settings) {
+    Optional<PartRead> last = coverage().repository().flatMap(RepositoryStatus::read);
+    Function<Instant, LocalDate> day =
+        time -> LocalDate.ofInstant(time, ZoneId.of(settings.zone()));
+    return settings
+        .checkParts()
+        .filter(_ -> !last.map(PartRead::at).map(day).equals(Optional.of(day.apply(context.at()))))
+        .map(parts -> last.map(PartRead::part).orElse(0) % parts + 1);
+  }
+
+  JobPlan repair() throws Refusal {
+    RepositoryAddress address = settings().repository();
     return queued()
         .undoneBy(List.of())
-        .on(List.of(node), JobAction.DELETE_BACKUPS, JobAction.PRUNE_REPOSITORY)
-        .plan(JobKind.PRUNE_BACKUPS, List.of())
-        .with(new PruneDetail(settings, statuses, request.remove(), request.automatic()));
+        .on(repositoryNode(), JobAction.REMOVE_DAMAGED_DATA)
+        .plan(JobKind.REPAIR_BACKUPS, List.of())
+        .with(new RepairDetail(address));
+  }
+
+  /** The node that stored the latest backup is preferred, because it can reach the repository. */
+  private List<NodeName> repositoryNode() throws Refusal {
+    return Stream.concat(
+            context.record().jobs().reversed().stream()
+                .filter(job -> BackupDetail.stored(job).isPresent())
+                .flatMap(job -> job.plan().steps().getLast().nodes().stream()),
+            context.definitions().servers().stream())
+        .filter(one -> context.members().contains(one) && !context.inMaintenance().contains(one))
+        .findFirst()
+        .map(List::of)
+        .orElseThrow(() ->
+            new Refusal(
+                VolumeError.VOLUME_NODE_UNAVAILABLE,
+                "every server is offline or in maintenance mode",
+                Fix.hactl("status")));
   }
 
   private BackupCoverage coverage() {

@@ -1,5 +1,6 @@
 package ha.backup;
 
+import ha.model.Phrases;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.message.Fix;
@@ -61,6 +62,93 @@ public interface BackupProblems {
     @Override
     public List<Fix> fixes() {
       return List.of(Fix.hactl("vm", "backup", "test", name).after("fix the cause, then run"));
+    }
+  }
+
+  /** {@code job} has found the damage, or has not finished its repair. */
+  record BackupRepositoryDamaged(long job, String cause) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the backup repository is damaged, so any backup may be unusable; job %d failed: %s"
+          .formatted(job, cause);
+    }
+
+    @Override
+    public String next() {
+      return "the backups continue, and none expires until the repair has finished";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("vm", "backup", "repair").after("fix the storage, then run"));
+    }
+  }
+
+  /** {@code pending} are the VMs, volumes and nodes that have not been backed up again yet. */
+  record BackupRepairRunning(List<String> pending) implements ProblemKind {
+    public BackupRepairRunning {
+      pending = List.copyOf(pending);
+    }
+
+    @Override
+    public String text() {
+      return "the repair of the backup repository has not finished, so some backups may lack data";
+    }
+
+    @Override
+    public String next() {
+      return (pending.isEmpty()
+              ? "the cluster"
+              : "the cluster backs up " + Phrases.few(pending, 5, ", ") + " again, and then")
+          + " deletes the backups that still lack data";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("jobs").after("to follow the repair, run"));
+    }
+  }
+
+  record BackupPruneFailed(long job, String cause) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the backup repository was not checked and pruned, because job %d failed: %s"
+          .formatted(job, cause);
+    }
+
+    @Override
+    public String next() {
+      return "the cluster retries after the next backups";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("vm", "backup", "prune").after("fix the cause, then run"));
+    }
+  }
+
+  /** {@code backups} are short IDs. */
+  record BackupInFuture(List<String> backups) implements ProblemKind {
+    public BackupInFuture {
+      backups = List.copyOf(backups);
+    }
+
+    @Override
+    public String text() {
+      return "a clock is or was wrong, because these backups are dated in the future: "
+          + Phrases.few(backups, 5, ", ");
+    }
+
+    @Override
+    public String next() {
+      return "the cluster keeps them, but does not count them as recent backups";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.hactl("vm", "backup", "remove", "ID")
+              .after("if the servers' clocks are right now, run"));
     }
   }
 }

@@ -18,8 +18,8 @@ import java.util.List;
 
 /** Answers the requests that read the backup repository. Thread-safe and blocking. */
 public record BackupQueries(ResticRepositories repositories, ClusterApi cluster) {
-  /** Two calls of restic must fit into the time for which a caller waits. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(25);
+  /** The time without progress after which a caller learns that the repository is unreachable. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(25);
 
   private static final int MIN_ID_LENGTH = 8;
 
@@ -47,7 +47,7 @@ public record BackupQueries(ResticRepositories repositories, ClusterApi cluster)
             Fix.hactl("vm", "backup", "list"));
       }
       StoredBackup backup = found.getFirst();
-      return new BackupDescription(backup, restic.manifest(contents, backup.id(), TIMEOUT));
+      return new BackupDescription(backup, restic.manifest(contents, backup.id()));
     } catch (IOException e) {
       throw RepositoryErrors.refusal(e);
     }

@@ -3,31 +3,48 @@ package ha.backup;
 import ha.jobs.JobContext;
 import ha.jobs.LeaderStep;
 import ha.model.backup.BackupStatus;
+import ha.model.backup.BackupSubject;
 import ha.model.backup.RepositoryAddress;
+import ha.model.backup.StoredBackup;
 import ha.model.job.BackupDetail;
 import ha.model.job.Job;
 import ha.model.job.PruneDetail;
 import ha.model.job.PruneDetail.BackupsDeleted;
+import ha.model.job.PruneDetail.BrokenBackupsDeleted;
 import ha.model.ledger.BackupCoverage;
 import ha.model.ledger.LedgerEntry;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The leader's part of backup and prune jobs. */
 record BackupRecords(JobContext context, Job job) {
-  /** The results of a backup job that has ended. */
+  /** The results of a backup job that has ended. One that gave way is still due. */
   static List<LedgerEntry> ofBackup(LeaderStep end) {
     BackupRecords records = new BackupRecords(end.context(), end.job());
     return records.entries(
-        end.job().plan().detail(BackupDetail.class).map(records::afterBackup).stream());
+        end
+            .job()
+            .plan()
+            .detail(BackupDetail.class)
+            .filter(_ -> !end.job().gaveWay() || BackupDetail.stored(end.job()).isPresent())
+            .map(records::afterBackup)
+            .stream());
   }
 
+  /**
+   * A prune job that gave way is still owed. One that failed is tried again after the next round.
+   */
   static List<LedgerEntry> ofPrune(LeaderStep end) {
     BackupRecords records = new BackupRecords(end.context(), end.job());
     PruneDetail prune = end.job().plan().detail(PruneDetail.class).orElseThrow();
-    return records.entries(
-        end.job().result().findings(BackupsDeleted.class).stream()
-            .flatMap(deleted -> records.afterPrune(prune, deleted)));
+    List<LedgerEntry> entries = new ArrayList<>(records.entries(records.afterPrune(prune)));
+    for (BrokenBackupsDeleted lost : end.job().result().findings(BrokenBackupsDeleted.class)) {
+      entries.add(
+          LedgerEntry.Noted.of(end.context().at(), lost, Optional.empty(), Optional.empty()));
+    }
+    return entries;
   }
 
   private List<LedgerEntry> entries(Stream<BackupStatus> changed) {
@@ -50,22 +67,33 @@ record BackupRecords(JobContext context, Job job) {
         coverage().statusOrNew(backup.subject(), backup.settings().repository(), job.started());
     return BackupDetail.stored(job)
         .map(status::completed)
-        .orElseGet(
-            () -> status.failed(context.at(), job.id(), job.cause(), job.canceledBy().isPresent()));
+        .orElseGet(() ->
+            status.failed(
+                context.at(),
+                job.id(),
+                job.cause(),
+                job.canceledBy().isPresent(),
+                Optional.of(backup.node())));
   }
 
   /** The cluster state must not show a backup that the repository no longer has (S17). */
-  private Stream<BackupStatus> afterPrune(PruneDetail prune, BackupsDeleted deleted) {
-    return prune.statuses().stream()
-        .flatMap(planned -> coverage().status(planned.subject()).stream())
+  private Stream<BackupStatus> afterPrune(PruneDetail prune) {
+    List<BackupsDeleted> deleted = job.result().findings(BackupsDeleted.class);
+    if (deleted.isEmpty() && job.gaveWay()) {
+      return Stream.empty();
+    }
+    List<BackupSubject> planned = prune.statuses().stream().map(BackupStatus::subject).toList();
+    return coverage().statuses().stream()
         .filter(status -> status.repository().equals(prune.settings().repository()))
-        .flatMap(status ->
-            Stream.of(
-                    status.withLast(
-                        deleted.newest().stream()
-                            .filter(backup -> backup.subject().equals(status.subject()))
-                            .findFirst()))
-                .filter(next -> !next.equals(status)));
+        .flatMap(status -> {
+          Optional<StoredBackup> newest =
+              deleted.isEmpty() || !planned.contains(status.subject())
+                  ? status.last()
+                  : deleted.getLast().newest().stream()
+                      .filter(backup -> backup.subject().equals(status.subject()))
+                      .findFirst();
+          return Stream.of(status.pruned(newest)).filter(next -> !next.equals(status));
+        });
   }
 
   private BackupCoverage coverage() {

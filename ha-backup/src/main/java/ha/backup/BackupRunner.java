@@ -2,6 +2,7 @@ package ha.backup;
 
 import ha.api.backup.Backup;
 import ha.backup.restic.BackupSource;
+import ha.backup.restic.RepositoryCheck;
 import ha.backup.restic.Restic;
 import ha.jobs.NodeHandlers;
 import ha.jobs.NodeStep;
@@ -16,8 +17,6 @@ import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobResult;
 import ha.model.job.JobStep;
-import ha.model.job.PruneDetail;
-import ha.model.job.PruneDetail.BackupsDeleted;
 import ha.model.job.SnapshotFindings;
 import ha.model.system.PrivateFiles;
 import ha.model.vm.VmDevice;
@@ -32,10 +31,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs the steps of a job with a {@link BackupDetail} or a {@link PruneDetail} on one node. */
+/** Runs the steps of a job with a {@link BackupDetail} on one node. */
 record BackupRunner(BackupHost host, NodeName self, Job job, NodeStep run) {
   private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(3);
-  private static final Duration LIST_TIMEOUT = Duration.ofMinutes(20);
 
   static final NodeHandlers<BackupRunner> HANDLERS =
       new NodeHandlers<BackupRunner>(
@@ -46,13 +44,10 @@ record BackupRunner(BackupHost host, NodeName self, Job job, NodeStep run) {
               s -> JobResult.of(new FileStored(s.storeDisk(s.backup(), s.restic()))))
           .reporting(
               JobAction.STORE_MANIFEST,
-              s -> JobResult.of(new ManifestStored(s.restic().commit(s.manifest(s.backup())))))
+              s -> JobResult.of(new ManifestStored(s.commit(s.manifest(s.backup())))))
           .reporting(
               JobAction.STORE_CLUSTER_FILES,
-              s -> JobResult.of(new ManifestStored(s.storeArchive(s.backup(), s.restic()))))
-          .reporting(
-              JobAction.DELETE_BACKUPS, s -> s.deleteBackups(s.run.detail(PruneDetail.class)))
-          .on(JobAction.PRUNE_REPOSITORY, s -> s.prune(s.run.detail(PruneDetail.class)));
+              s -> JobResult.of(new ManifestStored(s.storeArchive(s.backup(), s.restic()))));
 
   private BackupDetail backup() {
     return run.detail(BackupDetail.class);
@@ -129,12 +124,12 @@ record BackupRunner(BackupHost host, NodeName self, Job job, NodeStep run) {
       Files.deleteIfExists(file);
     }
     StoredBackup complete =
-        restic.commit(
+        commit(
             new BackupManifest(
                 BackupManifest.FORMAT,
                 backup.cluster(),
                 backup.subject(),
-                archive.about().at(),
+                job.changed(),
                 self,
                 false,
                 Optional.empty(),
@@ -145,17 +140,11 @@ record BackupRunner(BackupHost host, NodeName self, Job job, NodeStep run) {
     return complete;
   }
 
-  private JobResult deleteBackups(PruneDetail prune) throws IOException, InterruptedException {
-    Restic restic = host.repositories().open(prune.settings().repository());
-    BackupExpiry expiry = BackupExpiry.of(prune, restic.contents(LIST_TIMEOUT));
-    restic.forget(expiry.snapshots());
-    return JobResult.of(expiry.result());
-  }
-
-  private void prune(PruneDetail prune) throws IOException, InterruptedException {
-    if (!prune.automatic()
-        || job.result().findings(BackupsDeleted.class).stream().anyMatch(d -> d.snapshots() > 0)) {
-      host.repositories().open(prune.settings().repository()).prune();
+  /** restic reuses all data in its index, even if the file with that data is lost. */
+  private StoredBackup commit(BackupManifest manifest) throws IOException, InterruptedException {
+    if (backup().unchecked().isEmpty()) {
+      new RepositoryCheck(restic()).checkStructure();
     }
+    return restic().commit(manifest);
   }
 }

@@ -12,18 +12,11 @@ public final class RepositoryErrors {
   private RepositoryErrors() {}
 
   public static Refusal refusal(IOException cause) {
-    ResticFailure failure =
-        cause instanceof ResticException restic ? restic.failure() : ResticFailure.OTHER;
+    // Version 1.0.0 has released the general code for damage.
     BackupError code =
-        switch (failure) {
-          case WRONG_PASSWORD -> BackupError.BACKUP_PASSWORD_WRONG;
-          case NO_CREDENTIALS -> BackupError.BACKUP_CREDENTIALS_MISSING;
-          case NO_REPOSITORY -> BackupError.BACKUP_REPOSITORY_MISSING;
-          case UNREACHABLE -> BackupError.BACKUP_REPOSITORY_UNREACHABLE;
-          case FULL -> BackupError.BACKUP_REPOSITORY_FULL;
-          case NOT_INSTALLED, LOCKED, HOST_KEY_CHANGED, ACCESS_DENIED, DAMAGED, OTHER ->
-              BackupError.BACKUP_REPOSITORY_UNUSABLE;
-        };
+        cause instanceof ResticException restic && restic.failure() != ResticFailure.DAMAGED
+            ? restic.error()
+            : BackupError.BACKUP_REPOSITORY_UNUSABLE;
     return new Refusal(ApiError.Kind.REFUSED, code, String.valueOf(cause.getMessage()));
   }
 }

@@ -19,6 +19,7 @@ import ha.model.yaml.YamlReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Sends a command's requests to the daemon. */
 public final class Session {
@@ -32,11 +33,13 @@ public final class Session {
           Endpoints.CONSOLE,
           Endpoints.START_JOB,
           Endpoints.PLAN_VM_RESIZE,
-          Endpoints.BACKUPS,
-          Endpoints.BACKUP_MANIFEST,
           Endpoints.SET_UP_BACKUP,
           Endpoints.RENEW_KEY,
           Endpoints.FENCE_PASSWORD);
+
+  /** The daemon ends these requests for lack of progress, because they grow with the repository. */
+  private static final List<Endpoint<?, ?>> UNLIMITED =
+      List.of(Endpoints.BACKUPS, Endpoints.BACKUP_MANIFEST);
 
   private final ApiClient client;
   private final Duration grace;
@@ -54,12 +57,15 @@ public final class Session {
    */
   public <Q extends Record, A> A ask(Endpoint<Q, A> endpoint, Q request) {
     // Avoids record equality and pattern switches, which would each add 5 ms to every command.
-    boolean takesLong = LONG_ONES.stream().anyMatch(one -> one.path().equals(endpoint.path()));
-    return ask(endpoint, request, takesLong);
+    Predicate<Endpoint<?, ?>> isAsked = one -> one.path().equals(endpoint.path());
+    if (UNLIMITED.stream().anyMatch(isAsked)) {
+      return ask(endpoint, request, Duration.ofDays(1));
+    }
+    return ask(endpoint, request, LONG_ONES.stream().anyMatch(isAsked) ? grace : Duration.ZERO);
   }
 
-  private <Q extends Record, A> A ask(Endpoint<Q, A> endpoint, Q request, boolean takesLong) {
-    Reply<A> reply = client.call(endpoint, request, takesLong ? grace : Duration.ZERO);
+  private <Q extends Record, A> A ask(Endpoint<Q, A> endpoint, Q request, Duration extraTime) {
+    Reply<A> reply = client.call(endpoint, request, extraTime);
     if (reply instanceof Reply.Failed<A> failed) {
       throw failed.error().is(RequestError.NO_SUCH_ENDPOINT)
           ? olderDaemon(failed.error())
@@ -100,7 +106,10 @@ public final class Session {
 
   /** Submits an order, and returns when it is committed. */
   public OrderAccepted order(Order order) {
-    return ask(Endpoints.ORDER, new OrderRequest(order), order instanceof Order.FenceOrder);
+    return ask(
+        Endpoints.ORDER,
+        new OrderRequest(order),
+        order instanceof Order.FenceOrder ? grace : Duration.ZERO);
   }
 
   /** The given configuration revision, or the current one. */

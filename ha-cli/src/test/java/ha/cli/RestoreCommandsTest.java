@@ -131,7 +131,7 @@ class RestoreCommandsTest extends CommandTest {
     JobStep pruning = new JobStep(JobAction.PRUNE_REPOSITORY, FILES, List.of(Samples.BOB));
     JobPlan prune =
         SampleJobs.plan(JobKind.PRUNE_BACKUPS, List.of(), pruning)
-            .with(new PruneDetail(settings, List.of(), Optional.empty(), true));
+            .with(new PruneDetail(settings, List.of(), Optional.empty(), true, Optional.empty()));
     Job done = done(new RestoreInPlace(FILES, "b".repeat(64), manifest("ha", "own"), "own", false));
     JobList queue =
         new JobList(
@@ -200,7 +200,8 @@ class RestoreCommandsTest extends CommandTest {
                 Optional.empty())
             .with(
                 request instanceof TestRestore test
-                    ? new RestoreTestDetail(NAS, test.subject(), test.backup(), Duration.ZERO)
+                    ? new RestoreTestDetail(
+                        NAS, test.subject(), test.backup(), Duration.ZERO, Optional.empty())
                     : new RestoreDetail(
                         "vm restore files", NAS, request.backup(), Samples.NOW, List.of()));
     return SampleJobs.job(7, plan, JobState.DONE);

@@ -62,5 +62,17 @@ public final class Formats {
   /** From this format on, two servers may suspend their tie-breaker, and use the keys of ADR 13. */
   public static final int LAST_SERVER = 9;
 
+  /** From this format on, jobs may share a volume, and a scheduled job gives way to a request. */
+  public static final int JOB_PRIORITIES = 9;
+
+  /** From this format on, the cluster records damage in the backup repository, and repairs it. */
+  public static final int REPOSITORY_CHECKS = 9;
+
+  /** From this format on, a rollback reserves space for the other snapshots. */
+  public static final int SNAPSHOT_RESERVATION = 9;
+
+  /** From this format on, the smallest volume is resynchronized first. */
+  public static final int RESYNC_BY_SIZE = 9;
+
   private Formats() {}
 }

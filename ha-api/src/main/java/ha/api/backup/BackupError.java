@@ -15,6 +15,7 @@ public enum BackupError implements Coded {
   BACKUP_REPOSITORY_UNREACHABLE,
   BACKUP_REPOSITORY_FULL,
   BACKUP_REPOSITORY_UNUSABLE,
+  BACKUP_REPAIR_NEEDED,
   NO_SUCH_BACKUP;
 
   public static Refusal notConfigured() {

@@ -5,8 +5,11 @@ import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobResult;
+import ha.model.message.Code;
+import ha.model.message.CodedException;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -81,7 +84,22 @@ public interface JobMessages {
 
     record StepDone(JobResult result) implements StepOutcome {}
 
-    record StepFailed(String cause) implements StepOutcome {}
+    /** {@code code} is present if a program must recognize the cause. */
+    record StepFailed(
+        String cause, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Code> code)
+        implements StepOutcome {
+      public StepFailed(String cause) {
+        this(cause, Optional.empty());
+      }
+
+      public static StepFailed of(IOException error) {
+        return new StepFailed(
+            String.valueOf(error.getMessage()),
+            error instanceof CodedException coded
+                ? Optional.of(coded.error().code())
+                : Optional.empty());
+      }
+    }
 
     record StepInterrupted() implements StepOutcome {}
 

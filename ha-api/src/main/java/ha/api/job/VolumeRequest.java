@@ -230,6 +230,9 @@ public sealed interface VolumeRequest {
   /** Applies the retention rules, or deletes only the backup with the full ID {@code remove}. */
   record PruneBackups(Optional<String> remove, boolean automatic) implements BackupRequest {}
 
+  /** Removes the damaged data from the repository. It needs format 9. */
+  record RepairBackups() implements BackupRequest {}
+
   /** Starts no job. Records since when each VM, volume and node needs backups. */
   record TrackBackups() implements BackupRequest {}
 

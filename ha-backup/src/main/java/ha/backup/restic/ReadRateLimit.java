@@ -1,23 +1,28 @@
 package ha.backup.restic;
 
+import ha.agents.command.MonoClock;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Limits a data rate. After a slow phase, the burst is at most one second's worth of data. */
-final class ReadRateLimit {
+public final class ReadRateLimit {
   private static final Duration MAX_BURST = Duration.ofSeconds(1);
 
   private final Optional<Long> bytesPerSecond;
   private final MonoTime start;
   private Duration used = Duration.ZERO;
 
-  ReadRateLimit(Optional<Long> bytesPerSecond, MonoTime start) {
+  public ReadRateLimit(Optional<Long> bytesPerSecond, MonoTime start) {
     this.bytesPerSecond = bytesPerSecond;
     this.start = start;
   }
 
-  /** How long to wait before these bytes are passed on. */
+  /** Waits until these bytes may be passed on. */
+  public void await(int bytes) throws InterruptedException {
+    Thread.sleep(delay(bytes, MonoClock.SYSTEM.now()));
+  }
+
   Duration delay(int bytes, MonoTime now) {
     if (bytesPerSecond.isEmpty()) {
       return Duration.ZERO;

@@ -29,7 +29,8 @@ public final class RepositoryContents {
   private static final String FILE = "ha-file";
 
   /** {@code original} is the first ID of a snapshot that restic has copied or retagged. */
-  private record ResticSnapshot(String id, Optional<String> original, List<String> tags) {
+  private record ResticSnapshot(
+      String id, Optional<String> original, Optional<String> tree, List<String> tags) {
     List<String> values(String key) {
       return tags.stream()
           .filter(tag -> tag.startsWith(key + "="))
@@ -150,6 +151,25 @@ public final class RepositoryContents {
     List<String> tags = dataTags(subject);
     return snapshots.stream()
         .filter(one -> one.tags().containsAll(tags) && !listed.contains(one.id()))
+        .map(ResticSnapshot::id)
+        .toList();
+  }
+
+  /**
+   * Our snapshots whose tree has one of these ID prefixes, and the manifests that list them. The
+   * other disks of those backups become {@linkplain #leftovers leftovers}.
+   */
+  List<String> withTrees(Set<String> prefixes) {
+    List<String> found =
+        snapshots.stream()
+            .filter(one -> one.tags().contains(DATA) || one.tags().contains(MANIFEST))
+            .filter(one -> prefixes.stream().anyMatch(one.tree().orElse("")::startsWith))
+            .map(ResticSnapshot::id)
+            .toList();
+    return snapshots.stream()
+        .filter(one ->
+            found.contains(one.id())
+                || one.values(FILE).stream().map(this::currentId).anyMatch(found::contains))
         .map(ResticSnapshot::id)
         .toList();
   }

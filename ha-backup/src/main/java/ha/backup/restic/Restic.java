@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -34,18 +35,17 @@ import java.util.stream.Stream;
 
 /**
  * One restic repository. Errors of the repository are {@link ResticException}s. An operation that
- * needs a lock waits while another process, such as a prune, has a conflicting one.
+ * needs a lock waits while another process, such as a prune, has a conflicting one. Each timeout is
+ * a time without progress, because the work grows with the repository.
  */
 public final class Restic {
   /** Longer than the 15 minutes for which version 0.18 retries a request. */
-  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(20);
+  public static final Duration STALL_TIMEOUT = Duration.ofMinutes(20);
 
   /** Longer than the 30 minutes after which restic regards the lock of a lost node as stale. */
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(35);
 
   private static final Duration LOCK_RETRY = Duration.ofSeconds(10);
-  private static final Duration CHECK_TIMEOUT = Duration.ofHours(2);
-  private static final Duration PRUNE_TIMEOUT = Duration.ofHours(20);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
   private static final Path ROOT = Path.of("/");
   private static final Predicate<String> HARMLESS =
@@ -111,10 +111,14 @@ public final class Restic {
     }
   }
 
-  /** Reads the manifest of one of the {@link RepositoryContents#backups}. */
-  public BackupManifest manifest(RepositoryContents contents, String id, Duration timeout)
+  /**
+   * Reads the manifest of one of the {@link RepositoryContents#backups}. restic first loads its
+   * whole index, which takes minutes for a large or distant repository.
+   */
+  public BackupManifest manifest(RepositoryContents contents, String id)
       throws IOException, InterruptedException {
-    String text = run(timeout, ROOT, List.of("--no-lock", "dump", id, "/" + BackupManifest.FILE));
+    String text =
+        run(STALL_TIMEOUT, ROOT, List.of("--no-lock", "dump", id, "/" + BackupManifest.FILE));
     // The other fields of a newer manifest may have other types.
     record ManifestFormat(int format) {}
     if (json(text, ManifestFormat.class).format() > BackupManifest.FORMAT) {
@@ -151,7 +155,7 @@ public final class Restic {
         Future<Boolean> sent =
             ResticProcess.inBackground(
                 () -> send(source, data, process.program().input(), bytesPerSecond, progress));
-        if (!process.await(sent, STALL_TIMEOUT, data::position)) {
+        if (!process.await(sent, STALL_TIMEOUT, () -> data.position() + process.progress())) {
           process.requireSuccess(EXIT_TIMEOUT);
           throw new IOException("restic stopped reading " + source.name());
         }
@@ -181,7 +185,7 @@ public final class Restic {
     byte[] buffer = new byte[HashedStream.CHUNK_BYTES];
     ReadRateLimit limit = new ReadRateLimit(bytesPerSecond, MonoClock.SYSTEM.now());
     for (ByteBuffer chunk = next(source, data); chunk.hasRemaining(); chunk = next(source, data)) {
-      Thread.sleep(limit.delay(chunk.remaining(), MonoClock.SYSTEM.now()));
+      limit.await(chunk.remaining());
       int length = chunk.remaining();
       chunk.get(buffer, 0, length);
       try {
@@ -227,9 +231,6 @@ public final class Restic {
         return earlier; // The step is repeated after a crash.
       }
     }
-    // restic reuses all data in its index, even if the file with that data is lost. The check
-    // reads no disk data. Its lock would be exclusive, and would block other backups.
-    var _ = run(CHECK_TIMEOUT, ROOT, List.of("--no-lock", "check", "--quiet"));
     PrivateFiles.makeDirectory(lines.work());
     Path directory = Files.createTempDirectory(lines.work(), "manifest");
     Path file = directory.resolve(BackupManifest.FILE);
@@ -337,13 +338,27 @@ public final class Restic {
   /** Frees the space of deleted snapshots and interrupted backups. */
   public void prune() throws IOException, InterruptedException {
     try {
-      var _ = withLock(() -> run(PRUNE_TIMEOUT, ROOT, List.of("prune", "--quiet")));
+      var _ = withLock(() -> run(STALL_TIMEOUT, ROOT, List.of("prune", "--quiet")));
     } catch (ResticException e) {
       if (e.failure() != ResticFailure.FULL || e.whileLocking()) {
         throw e;
       }
       // Deleting only the files that are completely unused needs almost no space.
-      var _ = run(PRUNE_TIMEOUT, ROOT, List.of("prune", "--quiet", "--max-repack-size=0"));
+      var _ = run(STALL_TIMEOUT, ROOT, List.of("prune", "--quiet", "--max-repack-size=0"));
+    }
+  }
+
+  /** Runs a command that needs a lock. It may write a copy of a damaged file to its directory. */
+  void change(List<String> arguments) throws IOException, InterruptedException {
+    var _ = withLock(() -> run(STALL_TIMEOUT, lines.work(), arguments));
+  }
+
+  /** Returns the output. {@code errors} gets each line of the error output, on another thread. */
+  String run(List<String> arguments, Consumer<String> errors)
+      throws IOException, InterruptedException {
+    try (ResticProcess process =
+        new ResticProcess(address(), commands.open(lines.command(arguments, ROOT)), errors)) {
+      return finish(process, STALL_TIMEOUT);
     }
   }
 
@@ -372,7 +387,7 @@ public final class Restic {
   private String finish(ResticProcess process, Duration timeout)
       throws IOException, InterruptedException {
     process.program().input().close();
-    String output = process.await(process.output(), timeout, () -> 0);
+    String output = process.await(process.output(), timeout, process::progress);
     try {
       process.requireSuccess(timeout);
     } catch (ResticException e) {
@@ -393,7 +408,8 @@ public final class Restic {
   }
 
   private ResticProcess start(Path directory, List<String> arguments) throws IOException {
-    return new ResticProcess(address(), commands.open(lines.command(arguments, directory)));
+    return new ResticProcess(
+        address(), commands.open(lines.command(arguments, directory)), _ -> {});
   }
 
   private static <T> T json(String text, Class<T> type) throws IOException {

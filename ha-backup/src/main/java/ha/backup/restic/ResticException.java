@@ -1,14 +1,16 @@
 package ha.backup.restic;
 
+import ha.api.backup.BackupError;
 import ha.model.backup.RepositoryAddress;
 import ha.model.backup.RepositoryAddress.RepositoryType;
+import ha.model.message.CodedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A failed access to a repository. The message has the cause and a remedy, and no secret. */
-public final class ResticException extends IOException {
+public final class ResticException extends IOException implements CodedException {
   private static final long serialVersionUID = 1L;
   private static final int MAX_DETAIL = 400;
   private static final int EXIT_SIGKILL = 137;
@@ -26,7 +28,7 @@ public final class ResticException extends IOException {
     UNREACHABLE(
         "connection (refused|timed out|reset|closed|lost)|no route to host|network is unreachable"
             + "|could not resolve|no such host|i/o timeout|not responding|host is down"
-            + "|stale (nfs )?file handle|unable to start the sftp session"),
+            + "|input/output error|stale (nfs )?file handle|unable to start the sftp session"),
     NO_REPOSITORY(
         "repository does not exist|bucket does not exist"
             + "|unable to open config file: .*(no such file|does not exist)"),
@@ -66,6 +68,20 @@ public final class ResticException extends IOException {
 
   public ResticFailure failure() {
     return failure;
+  }
+
+  @Override
+  public BackupError error() {
+    return switch (failure) {
+      case WRONG_PASSWORD -> BackupError.BACKUP_PASSWORD_WRONG;
+      case NO_CREDENTIALS -> BackupError.BACKUP_CREDENTIALS_MISSING;
+      case NO_REPOSITORY -> BackupError.BACKUP_REPOSITORY_MISSING;
+      case UNREACHABLE -> BackupError.BACKUP_REPOSITORY_UNREACHABLE;
+      case FULL -> BackupError.BACKUP_REPOSITORY_FULL;
+      case DAMAGED -> BackupError.BACKUP_REPAIR_NEEDED;
+      case NOT_INSTALLED, LOCKED, HOST_KEY_CHANGED, ACCESS_DENIED, OTHER ->
+          BackupError.BACKUP_REPOSITORY_UNUSABLE;
+    };
   }
 
   /** True if restic could not create its lock file, and therefore did nothing. */
@@ -139,11 +155,7 @@ public final class ResticException extends IOException {
               + (repository.type() == RepositoryType.DIRECTORY
                   ? "check that its file system is mounted on every server"
                   : "check the address, and that the server has mounted its disk");
-      case DAMAGED ->
-          name
-              + " is damaged"
-              + why
-              + "; set up a new repository, or run 'restic rebuild-index' and repeat the backup";
+      case DAMAGED -> name + " is damaged" + why + "; run 'hactl vm backup repair'";
       case NO_CREDENTIALS, OTHER -> "restic failed on " + name + why;
     };
   }

@@ -6,8 +6,10 @@ import ha.backup.restic.ResticException.ResticFailure;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import ha.model.backup.RepositoryAddress;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -35,10 +38,11 @@ final class ResticProcess implements AutoCloseable {
   private final Thread errorReader;
   private volatile boolean unwritable;
 
-  ResticProcess(RepositoryAddress repository, PipedProgram program) {
+  ResticProcess(RepositoryAddress repository, PipedProgram program, Consumer<String> errorLines) {
     this.repository = repository;
     this.program = program;
-    errorReader = Thread.ofPlatform().daemon().name("restic-errors").start(this::readErrors);
+    errorReader =
+        Thread.ofPlatform().daemon().name("restic-errors").start(() -> readErrors(errorLines));
   }
 
   PipedProgram program() {
@@ -62,6 +66,11 @@ final class ResticProcess implements AutoCloseable {
         return new String(bytes, StandardCharsets.UTF_8);
       }
     });
+  }
+
+  /** Grows while restic reads data. The unit is so large that refreshing a lock does not count. */
+  long progress() {
+    return program.bytesRead() >> 16;
   }
 
   /** Waits for a task, as long as {@code position} changes within each {@code timeout}. */
@@ -127,22 +136,23 @@ final class ResticProcess implements AutoCloseable {
     }
   }
 
-  private boolean hasWriteFailedPermanently() {
-    List<String> writes = errors().lines().filter(line -> line.contains("Save(<")).toList();
-    return Stream.of(ResticFailure.FULL, ResticFailure.ACCESS_DENIED)
-        .anyMatch(failure -> failure.matching(writes).findAny().isPresent());
+  private static boolean isPermanentWriteError(String line) {
+    return line.contains("Save(<")
+        && Stream.of(ResticFailure.FULL, ResticFailure.ACCESS_DENIED)
+            .anyMatch(failure -> failure.matching(List.of(line)).findAny().isPresent());
   }
 
-  private void readErrors() {
-    byte[] buffer = new byte[4096];
-    try (InputStream in = program.errors()) {
-      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+  private void readErrors(Consumer<String> listener) {
+    try (BufferedReader in =
+        new BufferedReader(new InputStreamReader(program.errors(), StandardCharsets.UTF_8))) {
+      for (String line = in.readLine(); line != null; line = in.readLine()) {
+        listener.accept(line);
         synchronized (errors) {
-          errors.append(new String(buffer, 0, count, StandardCharsets.UTF_8));
+          errors.append(line).append('\n');
           errors.delete(0, Math.max(0, errors.length() - MAX_ERROR_CHARACTERS));
         }
         // restic would retry each write for up to 15 minutes.
-        if (!unwritable && hasWriteFailedPermanently()) {
+        if (!unwritable && isPermanentWriteError(line)) {
           unwritable = true;
           program.interrupt();
         }

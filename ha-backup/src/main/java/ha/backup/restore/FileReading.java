@@ -1,10 +1,13 @@
 package ha.backup.restore;
 
+import ha.agents.command.MonoClock;
+import ha.backup.restic.ReadRateLimit;
 import ha.backup.restic.Restic;
 import ha.model.backup.BackupFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 
@@ -38,11 +41,13 @@ final class FileReading {
     }
   }
 
-  void verify() throws IOException, InterruptedException {
+  void verify(Optional<Long> bytesPerSecond) throws IOException, InterruptedException {
+    ReadRateLimit limit = new ReadRateLimit(bytesPerSecond, MonoClock.SYSTEM.now());
     byte[] buffer = new byte[1 << 20];
     each((_, content, progress) -> {
       long read = 0;
       for (int count = content.read(buffer); count >= 0; count = content.read(buffer)) {
+        limit.await(count);
         read += count;
         progress.accept(read);
       }

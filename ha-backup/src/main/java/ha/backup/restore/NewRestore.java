@@ -112,8 +112,7 @@ final class NewRestore {
             one -> one.withSeed(saved.seed().map(seed -> restored.seed(seed, vm))));
     VmOptions.requireStorable(List.of(vm, volume));
     disks.reserved().forEach(draft::record);
-    boolean start = request.start().orElse(restored.original().isEmpty());
-    restored.original().ifPresent(original -> warnOfCopy(original, start));
+    boolean start = starts(restored, spec);
 
     PlanBuilder job =
         new PlanBuilder(VmTarget.of(vm, Optional.empty())).on(nodes, JobAction.VALIDATE_VM);
@@ -178,16 +177,29 @@ final class NewRestore {
     return link.isEmpty() ? next : next.with("storage.link", link.get().toString());
   }
 
-  private void warnOfCopy(VmRecord original, boolean start) {
-    draft.warnings.add(
-        "%s gets new MAC addresses, but may use the IP address of %s.%s"
-            .formatted(name, original.name(), start ? "" : " It is added as stopped."));
+  /** Two running guests with one address would both be unreachable. */
+  private boolean starts(RestoredVm restored, VmSpec spec) throws Refusal {
+    Optional<VmRecord> rival = restored.withSameAddress(spec);
+    Optional<VmRecord> original = restored.original();
+    boolean start = request.start().orElse(original.isEmpty() && rival.isEmpty());
+    if (start && rival.isPresent() && !context.isStopped(rival.get().name())) {
+      throw Refusal.invalid(
+          "%s would start with the IP address of %s, which is running"
+              .formatted(name, rival.get().name()),
+          "add --set cloud-init.address=ADDRESS/PREFIX or --bridge BRIDGE, or omit --start");
+    }
+    String stopped = start ? "" : " It is added as stopped.";
+    if (original.isPresent()) {
+      draft.warnings.add(
+          "%s gets new MAC addresses, but may use the IP address of %s.%s"
+              .formatted(name, original.get().name(), stopped));
+    } else if (rival.isPresent()) {
+      draft.warnings.add(
+          "%s has the IP address of %s.%s".formatted(name, rival.get().name(), stopped));
+    }
+    return start;
   }
 
-  /**
-   * An image has the size of its DRBD device, which exceeds the disk's nominal size. With the same
-   * LVM extents, the nominal size gives the same device again.
-   */
   private List<DiskChanges.NewDisk> sizes() throws Refusal {
     List<DiskChanges.NewDisk> disks = new ArrayList<>();
     for (BackupFile file : manifest.files()) {

@@ -6,6 +6,8 @@ import ha.api.job.VolumeRequest.RestoreAsNew;
 import ha.api.job.VolumeRequest.RestoreInPlace;
 import ha.api.job.VolumeRequest.TestRestore;
 import ha.backup.BackupJobs;
+import ha.backup.RepositoryRecords;
+import ha.jobs.JobPriority;
 import ha.jobs.JobSchedule;
 import ha.jobs.JobType;
 import ha.jobs.LockScope;
@@ -52,7 +54,9 @@ public final class RestoreJobs {
               .changes(TEST)
               .queriesHostsIf(_ -> false)
               .handledBy(RestoreTestRunner.HANDLERS)
+              .withPriority(JobPriority.MAINTENANCE)
               .whenEnded(end -> RestoreTests.result(end.context(), end.job()))
+              .whenEnded(RepositoryRecords::ofReader)
               .dueBy(TESTS));
 
   private RestoreJobs() {}
@@ -61,7 +65,8 @@ public final class RestoreJobs {
       Class<R> request, JobType.Planning<RestoreRequests, R, JobPlan> planner) {
     return BackupJobs.onRepository(
             VmJobTypes.onVm(JobType.of(request, RestoreRequests::new, planner)))
-        .readsUrgently(BackupJobs.REPOSITORY)
+        .reads(BackupJobs.REPOSITORY)
+        .whenEnded(RepositoryRecords::ofReader)
         .handledBy(RestoreRunner.HANDLERS);
   }
 

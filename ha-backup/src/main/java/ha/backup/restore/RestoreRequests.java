@@ -112,7 +112,8 @@ public record RestoreRequests(JobContext context, Preflight preflight, JobDraft 
                 settings.repository(),
                 subject,
                 request.backup(),
-                settings.restoreTest().timeout()));
+                settings.restoreTest().timeout(),
+                settings.bytesPerSecond().filter(_ -> draft.isAutomatic())));
   }
 
   /** The node that does not run the VM keeps memory free for it. */

@@ -16,6 +16,7 @@ import ha.storage.host.StorageTools;
 import ha.vm.snapshot.OverwriteSteps;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs a node's step of a restore. A step succeeds only if the data has the saved checksum. */
 record RestoreRunner(StorageHost host, NodeStep run, RestoreDetail backup) {
@@ -23,7 +24,7 @@ record RestoreRunner(StorageHost host, NodeStep run, RestoreDetail backup) {
   static final NodeHandlers<RestoreRunner> HANDLERS =
       new NodeHandlers<RestoreRunner>(run ->
           new RestoreRunner(run.service(StorageHost.class), run, run.detail(RestoreDetail.class)))
-          .on(JobAction.CHECK_BACKUP, s -> s.reading(s.backup.files()).verify())
+          .on(JobAction.CHECK_BACKUP, s -> s.reading(s.backup.files()).verify(Optional.empty()))
           .on(
               JobAction.FILL_FROM_BACKUP,
               s -> s.fill(s.reading(List.of(s.fileFor(s.run.step()))), s.volume()))

@@ -1,5 +1,6 @@
 package ha.backup.restore;
 
+import ha.backup.BackupQueries;
 import ha.backup.restic.RepositoryContents;
 import ha.backup.restic.Restic;
 import ha.backup.restic.ResticRepositories;
@@ -14,12 +15,10 @@ import ha.model.job.RestoreTestDetail;
 import ha.model.vm.VmOperation;
 import ha.storage.host.StorageHost;
 import java.io.IOException;
-import java.time.Duration;
 
 /** Runs a step of a restore test. As after a disaster, it uses nothing but the repository. */
 public record RestoreTestRunner(
     NodeStep run, RestoreTestDetail test, ResticRepositories repositories) {
-  private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
   public static final NodeHandlers<RestoreTestRunner> HANDLERS =
       new NodeHandlers<RestoreTestRunner>(run ->
@@ -27,7 +26,9 @@ public record RestoreTestRunner(
               run, run.detail(RestoreTestDetail.class), run.service(ResticRepositories.class)))
           .on(
               JobAction.VERIFY_BACKUP,
-              s -> new FileReading(s.restic(), s.manifest().files(), s.run.progress()).verify())
+              s ->
+                  new FileReading(s.restic(), s.manifest().files(), s.run.progress())
+                      .verify(s.test.bytesPerSecond()))
           .reporting(JobAction.BOOT_BACKUP, RestoreTestRunner::boot)
           .givesWay(JobAction.BOOT_BACKUP, (_, node) -> expectsVm(node));
 
@@ -48,16 +49,17 @@ public record RestoreTestRunner(
     return repositories.open(test.repository());
   }
 
+  /** The same calls and timeouts as those of {@code hactl vm restore}. */
   private BackupManifest manifest() throws IOException, InterruptedException {
     Restic restic = restic();
-    RepositoryContents contents = restic.contents(TIMEOUT);
+    RepositoryContents contents = restic.contents(BackupQueries.TIMEOUT);
     String id = contents.currentId(test.backup());
     if (contents.backups().stream().noneMatch(backup -> backup.id().equals(id))) {
       throw new IOException(
           "the repository %s no longer has all files of the backup %s; make a new backup"
               .formatted(test.repository(), StoredBackup.shorten(id)));
     }
-    return restic.manifest(contents, id, TIMEOUT);
+    return restic.manifest(contents, id);
   }
 
   private JobResult boot() throws IOException, InterruptedException {

@@ -2,9 +2,11 @@ package ha.backup.restore;
 
 import ha.jobs.JobContext;
 import ha.model.NodeName;
+import ha.model.WallClock;
 import ha.model.backup.BackupSettings;
 import ha.model.backup.BackupStatus;
 import ha.model.backup.BackupStatus.RestoreTestResult;
+import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.backup.CronTimes;
 import ha.model.backup.StoredBackup;
 import ha.model.definition.Definitions;
@@ -18,6 +20,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides when a restore test starts, and what its result is. */
@@ -31,32 +34,47 @@ public record RestoreTests(ClusterRecord record) {
       return Optional.empty();
     }
     BackupCoverage coverage = new BackupCoverage(definitions, record);
-    return coverage.statuses().stream()
-        .filter(status -> coverage.isIncluded(status.subject()))
-        .filter(status ->
+    List<BackupStatus> candidates =
+        coverage.statuses().stream()
+            .map(status -> status.asOf(now))
+            .filter(status -> coverage.isIncluded(status.subject()) && status.last().isPresent())
+            .toList();
+    Predicate<Instant> isDueAfter =
+        time ->
             settings
                 .restoreTest()
                 .schedule()
-                .flatMap(cron -> times.next(cron, settings.zone(), lastAttempt(status)))
+                .flatMap(cron -> times.next(cron, settings.zone(), time))
                 .filter(next -> !next.isAfter(now))
-                .isPresent())
-        .flatMap(status -> status.last().stream())
-        .findFirst();
+                .isPresent();
+    // The cluster files are small, so they do not count.
+    long tested =
+        candidates.stream()
+            .filter(status -> status.subject().kind() != SubjectKind.CLUSTER)
+            .flatMap(status -> lastAttempt(status, now).stream())
+            .filter(isDueAfter.negate())
+            .count();
+    boolean mayTestMore = tested < settings.restoreTest().count().orElse(Integer.MAX_VALUE);
+    return candidates.stream()
+        .filter(status -> mayTestMore || status.subject().kind() == SubjectKind.CLUSTER)
+        .filter(status -> isDueAfter.test(lastAttempt(status, now).orElse(status.since())))
+        .min(Comparator.comparing(status -> lastAttempt(status, now).orElse(Instant.MIN)))
+        .flatMap(BackupStatus::last);
   }
 
-  /** A canceled test has no result, but waits for the next scheduled time too. */
-  private Instant lastAttempt(BackupStatus status) {
+  /** A test that a person has canceled has no result, but waits for the next scheduled time too. */
+  private Optional<Instant> lastAttempt(BackupStatus status, Instant now) {
     Stream<Instant> canceled =
         record.jobs().stream()
-            .filter(job -> job.canceledBy().isPresent())
+            .filter(job -> job.canceledBy().isPresent() && !job.gaveWay())
             .filter(job ->
                 RestoreTestDetail.of(job)
                     .filter(test -> test.subject().equals(status.subject()))
                     .isPresent())
             .map(Job::changed);
     return Stream.concat(canceled, status.test().map(RestoreTestResult::at).stream())
-        .max(Comparator.naturalOrder())
-        .orElse(status.since());
+        .filter(time -> !WallClock.isInFuture(time, now))
+        .max(Comparator.naturalOrder());
   }
 
   /** For a job that has ended. A cancellation or a lost node proves nothing about the backup. */

@@ -15,8 +15,10 @@ import ha.model.backup.StoredBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,13 +58,36 @@ final class DamagedRepositoryTest {
 
     assertFails(
         ResticFailure.DAMAGED,
-        "restic rebuild-index",
+        "hactl vm backup repair",
         () -> backUp(restic, WEB, node.source(DATA), AT.plusSeconds(1)));
     assertThat(restic.contents(TIMEOUT).backups()).containsExactly(first);
 
-    node.run(restic.command("rebuild-index"));
+    new RepositoryCheck(restic).removeDamagedData();
     StoredBackup repaired = backUp(restic, WEB, node.source(DATA), AT.plusSeconds(2));
     assertThat(restore(restic, repaired, 0)).isEqualTo(DATA);
+  }
+
+  /** restic reports every tree that it cannot read, whatever the cause. */
+  @Test
+  void aRepairDeletesNoBackupWhoseDataIsOnlyUnreadable() throws Exception {
+    StoredBackup backup = backUp(restic, WEB, node.source(DATA), AT);
+    List<Path> packs;
+    try (Stream<Path> files = Files.walk(node.root.resolve("repository/data"))) {
+      packs = files.filter(Files::isRegularFile).toList();
+    }
+    for (Path pack : packs) {
+      Files.copy(pack, node.root.resolve(pack.getFileName()));
+      byte[] zeros = new byte[(int) Files.size(pack)];
+      Files.delete(pack);
+      Files.write(pack, zeros);
+    }
+
+    assertThat(new RepositoryCheck(restic).forgetBrokenBackups()).isEmpty();
+
+    for (Path pack : packs) {
+      Files.move(node.root.resolve(pack.getFileName()), pack, StandardCopyOption.REPLACE_EXISTING);
+    }
+    assertThat(restore(restic, backup, 0)).isEqualTo(DATA);
   }
 
   /** Version 0.18 retries its lock file for 15 minutes. */

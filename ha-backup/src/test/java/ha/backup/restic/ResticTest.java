@@ -71,8 +71,7 @@ final class ResticTest {
   @Test
   void theInstructionsInTheManifestWork() throws Exception {
     StoredBackup backup = backUp(restic, WEB, node.source(DATA), AT);
-    List<String> lines =
-        restic.manifest(restic.contents(TIMEOUT), backup.id(), TIMEOUT).instructions();
+    List<String> lines = restic.manifest(restic.contents(TIMEOUT), backup.id()).instructions();
     SortedMap<String, String> environment = Tools.environment();
     environment.put("RESTIC_REPOSITORY", restic.address().text());
     environment.put(

@@ -112,8 +112,9 @@ public final class TestRepository implements Commands {
   public static StoredBackup backUp(
       Restic restic, BackupSubject subject, BackupSource source, Instant at)
       throws IOException, InterruptedException {
-    return restic.commit(
-        manifest(subject, restic.store(subject, source, Optional.empty(), _ -> {}), at));
+    BackupFile file = restic.store(subject, source, Optional.empty(), _ -> {});
+    new RepositoryCheck(restic).checkStructure();
+    return restic.commit(manifest(subject, file, at));
   }
 
   public static BackupManifest manifest(BackupSubject subject, BackupFile file, Instant at) {
@@ -133,7 +134,7 @@ public final class TestRepository implements Commands {
   /** The content of a backup's file. */
   public static byte[] restore(Restic restic, StoredBackup backup, int file)
       throws IOException, InterruptedException {
-    BackupManifest manifest = restic.manifest(restic.contents(TIMEOUT), backup.id(), TIMEOUT);
+    BackupManifest manifest = restic.manifest(restic.contents(TIMEOUT), backup.id());
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     restic.read(manifest.files().get(file), in -> in.transferTo(content));
     return content.toByteArray();

@@ -95,13 +95,13 @@ final class BackupAssessmentTest {
 
   @Test
   void onlyAFailedBackupThatWasDueIsRetried() {
-    store(status().failed(leader.now, 7, "no space", false));
+    store(status().failed(leader.now, 7, "no space", false, Optional.empty()));
     assertThat(problems().getFirst().text())
         .isEqualTo("the backup of the volume files failed in job 7: no space");
     assertThat(problems().getFirst().requiresAction()).isTrue();
 
     leader.now = DUE.plus(Duration.ofHours(2));
-    store(status().failed(leader.now, 0, "no space", false));
+    store(status().failed(leader.now, 0, "no space", false, Optional.empty()));
     assertThat(codes()).containsExactly("last-backup-failed");
     assertThat(problems().getFirst().text()).doesNotContain("job");
     assertThat(problems().getFirst().requiresAction()).isFalse();
@@ -111,7 +111,7 @@ final class BackupAssessmentTest {
   @Test
   void aCanceledBackupHasNotFailedButCanBeMissed() {
     leader.now = DUE;
-    store(status().failed(leader.now, 7, "canceled by root", true));
+    store(status().failed(leader.now, 7, "canceled by root", true, Optional.empty()));
     assertThat(codes()).isEmpty();
     leader.now = DUE.plus(Duration.ofHours(2));
     assertThat(codes()).containsExactly("backup-missed");
@@ -147,7 +147,7 @@ final class BackupAssessmentTest {
 
   @Test
   void onlyTheConfiguredRepositoryIsShown() {
-    store(status().completed(backup()).failed(leader.now, 7, "no space", false));
+    store(status().completed(backup()).failed(leader.now, 7, "no space", false, Optional.empty()));
     configure("repository: /mnt/other");
     assertThat(health().lastBackup()).isEmpty();
 

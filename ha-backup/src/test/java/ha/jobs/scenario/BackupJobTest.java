@@ -6,122 +6,46 @@ import static ha.jobs.scenario.TestLeader.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ha.api.Refusal;
-import ha.api.Replica;
-import ha.api.ResourceStatus.State;
 import ha.api.backup.Backup;
-import ha.api.job.HostInventory;
-import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.StepOutcome;
-import ha.api.job.JobMessages.StepVerdict;
-import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.PruneBackups;
 import ha.api.job.VolumeRequest.RunBackup;
+import ha.api.job.VolumeRequest.TestRestore;
 import ha.api.job.VolumeRequest.TrackBackups;
-import ha.backup.BackupHost;
-import ha.backup.BackupSchedule;
 import ha.backup.restic.RepositoryContents;
-import ha.backup.restic.Restic;
 import ha.backup.restic.TestRepository;
-import ha.jobs.NodeServices;
-import ha.jobs.runtime.NodeSteps;
-import ha.model.NodeName;
-import ha.model.ResourceId;
 import ha.model.Sha256;
 import ha.model.backup.BackupFile;
 import ha.model.backup.BackupManifest;
-import ha.model.backup.BackupStatus;
 import ha.model.backup.BackupStatus.RestoreTestResult;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.BackupSubject.SubjectKind;
-import ha.model.backup.CronTimes;
 import ha.model.backup.StoredBackup;
 import ha.model.job.BackupDetail;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan.JobKind;
-import ha.model.job.JobResult;
 import ha.model.job.JobState;
-import ha.model.job.SnapshotFindings.SnapshotCreated;
 import ha.model.json.Json;
-import ha.model.ledger.BackupCoverage;
 import ha.model.ledger.LedgerEntry;
 import ha.model.system.FileTree;
-import ha.model.volume.ManagedVolume;
-import ha.model.volume.VerifyState;
-import ha.model.volume.VolumeFileSystem;
-import ha.model.volume.VolumeSnapshot.SnapshotDisk;
-import ha.storage.host.LocalStorageHost;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backup and prune jobs with real restic. A file takes the place of the LVM snapshot. */
-final class BackupJobTest implements BackupHost.OwnFiles {
-  private static final int BYTES = 1 << 20;
-  private static final ResourceId NAME = new ResourceId("files");
-  private static final RunBackup RUN = new RunBackup(SubjectKind.VOLUME, "files", false);
-  private static final PruneBackups PRUNE = new PruneBackups(Optional.empty(), true);
-
-  private final TestLeader leader = new TestLeader();
-  private final TestRepository node;
-  private final Restic restic;
-  private final ManagedVolume volume;
-  private final String group;
-  private byte[] snapshot = TestRepository.random(BYTES + 4096);
-  private long freeBytes = 1L << 30;
-
+/** Backup and prune jobs, and their schedule. */
+final class BackupJobTest extends BackupJobFixture {
   BackupJobTest(@TempDir Path root) throws IOException {
-    node = new TestRepository(root);
-    restic = node.directory();
-    group = ".." + root; // The devices of a group are in /dev/GROUP.
-    volume =
-        new ManagedVolume(
-            NAME,
-            "id1",
-            BYTES,
-            BYTES + 4096,
-            100,
-            7800,
-            Stream.of(ALICE, BOB)
-                .map(on ->
-                    new ManagedVolume.Backing(on, "10.0.0.1", group, "files", Optional.empty()))
-                .toList(),
-            Optional.of(new VolumeFileSystem(VolumeFileSystem.Type.EXT4, "/srv/files")),
-            true,
-            VerifyState.NONE,
-            Optional.empty());
-    leader.singleReplicas = true;
-    configure("keep-last: 1, keep-daily: 2");
-    leader.commit(List.of(new LedgerEntry.VolumeChanged(leader.now, NAME, Optional.of(volume))));
-    for (NodeName on : volume.nodes()) {
-      leader.states.put(List.of(NAME, on), on.equals(ALICE) ? State.PROMOTED : State.UNPROMOTED);
-      leader.setAttribute(
-          on,
-          Replica.PREFIX + NAME,
-          Optional.of(
-              "resource=files role=Unknown disk=UpToDate peer=peer,Connected,Unknown,UpToDate"));
-    }
-  }
-
-  private void configure(String settings) {
-    leader.configure(
-        TestLeader.YAML
-            + "backup: {repository: %s, keep-weekly: 0, keep-monthly: 0, %s}\n"
-                .formatted(restic.address(), settings));
+    super(root);
   }
 
   @Test
@@ -130,7 +54,7 @@ final class BackupJobTest implements BackupHost.OwnFiles {
 
     assertThat(job.state()).as(job.cause()).isEqualTo(JobState.DONE);
     StoredBackup backup = status().last().orElseThrow();
-    BackupManifest manifest = restic.manifest(restic.contents(TIMEOUT), backup.id(), TIMEOUT);
+    BackupManifest manifest = restic.manifest(restic.contents(TIMEOUT), backup.id());
     assertThat(manifest.node()).isEqualTo(BOB);
     assertThat(manifest.volume()).contains(volume);
     assertThat(manifest.files()).extracting(BackupFile::name).containsExactly("files.raw");
@@ -225,17 +149,19 @@ final class BackupJobTest implements BackupHost.OwnFiles {
   }
 
   @Test
-  void backupsAndPrunesRunOneAfterTheOther() throws Exception {
+  void eachNodeStoresOneBackupAtATimeAndAPruneWaitsForAll() throws Exception {
     Job first = submit(RUN).job().orElseThrow();
     Job prune = submit(PRUNE).job().orElseThrow();
-    Job files = submit(new RunBackup(SubjectKind.CLUSTER, "alice", false)).job().orElseThrow();
+    Job onBob = submit(new RunBackup(SubjectKind.CLUSTER, "bob", false)).job().orElseThrow();
+    Job onAlice = submit(new RunBackup(SubjectKind.CLUSTER, "alice", false)).job().orElseThrow();
 
     assertThat(isQueued(prune)).isTrue();
-    assertThat(isQueued(files)).isTrue();
+    assertThat(isQueued(onBob)).isTrue();
+    StoredBackup archive = BackupDetail.stored(finish(onAlice)).orElseThrow();
     finish(first);
-    assertThat(isQueued(files)).isTrue();
-    finish(prune);
-    StoredBackup archive = BackupDetail.stored(finish(files)).orElseThrow();
+    assertThat(isQueued(prune)).isTrue();
+    finish(onBob);
+    assertThat(finish(prune).state()).isEqualTo(JobState.DONE);
 
     Path zip =
         Files.write(node.root.resolve("alice.zip"), TestRepository.restore(restic, archive, 0));
@@ -253,7 +179,8 @@ final class BackupJobTest implements BackupHost.OwnFiles {
     leader.now = leader.now.plus(Duration.ofDays(3));
     assertThat(due()).hasSize(3);
     submit(due().getFirst());
-    assertThat(due()).isEmpty();
+    assertThat(isQueued(leader.job())).isFalse();
+    assertThat(due()).containsExactly(new RunBackup(SubjectKind.CLUSTER, "alice", true));
     finish(leader.job());
     while (!due().isEmpty()) {
       assertThat(run(due().getFirst()).id()).isLessThan(5);
@@ -268,96 +195,93 @@ final class BackupJobTest implements BackupHost.OwnFiles {
     assertThat(due()).hasSize(2).doesNotContain(new RunBackup(SubjectKind.VOLUME, "files", true));
   }
 
-  private List<VolumeRequest> due() {
-    CronTimes midnight =
-        (_, _, after) -> Optional.of(after.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1)));
-    return new BackupSchedule(leader.context().definitions(), leader.record, midnight)
-        .due(leader.now);
-  }
+  @Test
+  void aBackupFromAClockThatWasAheadPostponesNothingAndIsKept() throws Exception {
+    Instant correct = leader.now;
+    submit(new TrackBackups());
+    leader.now = correct.plus(Duration.ofDays(365));
+    StoredBackup misdated = BackupDetail.stored(run(RUN)).orElseThrow();
+    leader.now = correct.plus(Duration.ofDays(1));
 
-  private boolean isQueued(Job job) {
-    return leader.report(job.stepId(), ALICE, new StepOutcome.StepReady()) == StepVerdict.ASK_AGAIN;
-  }
-
-  private BackupStatus status() {
-    return new BackupCoverage(leader.context().definitions(), leader.record)
-        .status(BackupSubject.of(volume))
-        .orElseThrow();
-  }
-
-  private JobAnswer submit(VolumeRequest request) throws Refusal {
-    var groups =
-        List.of(
-            new HostInventory.VolumeGroup(group, freeBytes, 4 << 20, true, false, new TreeMap<>()));
-    return leader.submit(
-        request,
-        false,
-        Stream.of(ALICE, BOB)
-            .map(on ->
-                new HostInventory(
-                    on,
-                    on.value(),
-                    List.of(),
-                    List.of(),
-                    groups,
-                    List.of(),
-                    List.of(),
-                    List.of(),
-                    List.of(),
-                    Optional.empty(),
-                    false,
-                    Optional.empty(),
-                    new TreeMap<>(),
-                    Optional.empty(),
-                    Optional.empty()))
-            .toList());
-  }
-
-  private Job run(VolumeRequest request) throws Refusal, IOException {
-    return finish(submit(request).job().orElseThrow());
-  }
-
-  private Job finish(Job started) throws IOException {
-    Job job = started;
-    while (job.state().isActive()) {
-      if (job.waitingFor().isEmpty()) {
-        assertThat(isQueued(job)).isFalse();
-      } else {
-        NodeName on = job.waitingFor().getFirst();
-        leader.report(job.stepId(), on, step(job, on));
-      }
-      job = leader.record.job(job.id()).orElseThrow();
+    while (!due().isEmpty()) {
+      submit(due().getFirst());
+      finish(leader.job());
     }
-    return job;
+
+    assertThat(status().last().orElseThrow().at()).isBefore(leader.now);
+    assertThat(restic.contents(TIMEOUT).backups()).contains(misdated);
+    assertThat(problems()).containsExactly("backup-in-future");
   }
 
-  private StepOutcome step(Job job, NodeName on) throws IOException {
-    return switch (job.step().orElseThrow().action()) {
-      case CREATE_SNAPSHOT -> {
-        var copy = job.plan().snapshot().orElseThrow().of(volume.on(on).orElseThrow());
-        Files.write(Path.of(copy.path()), snapshot);
-        yield new StepOutcome.StepDone(
-            JobResult.of(new SnapshotCreated(leader.now, List.of(new SnapshotDisk(0, BYTES)))));
-      }
-      case FREEZE_GUEST, THAW_GUEST, CANCEL_FREEZE, DELETE_SNAPSHOT ->
-          new StepOutcome.StepDone(JobResult.NONE);
-      case JobAction _ ->
-          new NodeSteps(
-                  TestLeader.TYPES,
-                  on,
-                  NodeServices.of(
-                      new LocalStorageHost(node, ""), new BackupHost(node.repositories, this)))
-              .run(job, _ -> {});
-    };
+  @Test
+  void aNewInstallationKeepsTheClusterFilesOfTheFormerOne() throws Exception {
+    configure("keep-last: 1, keep-daily: 0");
+    BackupSubject alice = BackupSubject.of("test", ALICE);
+    StoredBackup former =
+        TestRepository.backUp(restic, alice, node.source(new byte[1]), leader.now.minusSeconds(60));
+    run(new RunBackup(SubjectKind.CLUSTER, "alice", false));
+    StoredBackup newest =
+        BackupDetail.stored(run(new RunBackup(SubjectKind.CLUSTER, "alice", false))).orElseThrow();
+
+    run(PRUNE);
+
+    assertThat(restic.contents(TIMEOUT).backups()).containsExactly(former, newest);
   }
 
-  @Override
-  public Backup collect() {
-    return new Backup(
-        new Backup.About("test", ALICE, leader.now, 1, "cluster.yaml", "ledger"),
-        new TreeMap<>(Map.of(Backup.DEFINITIONS, leader.yaml().getBytes(StandardCharsets.UTF_8))));
+  @Test
+  void aRetryUsesTheOtherNode() throws Exception {
+    submit(RUN);
+    assertThat(isQueued(leader.job())).isFalse();
+    leader.report(leader.job().stepId(), BOB, new StepOutcome.StepFailed("not mounted"));
+    finish(leader.job());
+
+    assertThat(run(RUN).plan().snapshot().orElseThrow().nodes()).containsExactly(ALICE);
+    assertThat(run(RUN).plan().snapshot().orElseThrow().nodes()).containsExactly(BOB);
   }
 
-  @Override
-  public void stored(Backup archive) {}
+  @Test
+  void aRoundThatTakesLongerThanADayStillGetsItsPrune() throws Exception {
+    submit(new TrackBackups());
+    for (int job = 0; job < 4; job++) {
+      leader.now = leader.now.plus(Duration.ofDays(1));
+      run(due().getFirst());
+    }
+
+    assertThat(leader.job().plan().kind()).isEqualTo(JobKind.PRUNE_BACKUPS);
+  }
+
+  @Test
+  void aPruneThatWaitsDelaysNoBackup() throws Exception {
+    submit(new TrackBackups());
+    StoredBackup backup = BackupDetail.stored(run(RUN)).orElseThrow();
+    submit(new TestRestore(backup.subject(), backup.id(), Optional.empty(), Optional.empty()));
+    assertThat(isQueued(leader.job())).isFalse();
+    assertThat(isQueued(submit(PRUNE).job().orElseThrow())).isTrue();
+    leader.now = leader.now.plus(Duration.ofDays(1));
+
+    assertThat(due()).hasSize(3);
+    assertThat(run(due().getFirst()).state()).isEqualTo(JobState.DONE);
+  }
+
+  @Test
+  void aLongBackupDelaysNoFrequentOneOnTheOtherNode() throws Exception {
+    RunBackup files = new RunBackup(SubjectKind.CLUSTER, "alice", true);
+    submit(new TrackBackups());
+    leader.now = leader.now.plus(Duration.ofHours(23));
+    assertThat(isQueued(submit(RUN).job().orElseThrow())).isFalse();
+    run(files);
+    leader.now = leader.now.plus(Duration.ofHours(2));
+    assertThat(due()).containsExactly(files);
+
+    // The other daemon stops in the middle of its backup, and leaves its resources running.
+    leader.commit(
+        List.of(
+            new LedgerEntry.NodeKeeps(
+                leader.now,
+                BOB,
+                leader.record.node(BOB).incarnation(),
+                new TreeSet<>(List.of(NAME)))));
+    leader.now = leader.now.plus(Duration.ofDays(6));
+    assertThat(due()).containsExactly(files);
+  }
 }

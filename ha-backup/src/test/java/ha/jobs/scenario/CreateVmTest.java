@@ -407,6 +407,7 @@ final class CreateVmTest {
         Optional.empty(),
         new TreeMap<>(),
         Optional.of(vm),
+        Optional.empty(),
         Optional.empty());
   }
 }

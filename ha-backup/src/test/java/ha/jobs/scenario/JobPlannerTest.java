@@ -386,6 +386,7 @@ final class JobPlannerTest {
         Optional.empty(),
         openDevices,
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 }

@@ -284,6 +284,7 @@ final class OneServerTest {
                 List.of("br0"),
                 Optional.empty(),
                 Optional.empty())),
+        Optional.empty(),
         Optional.empty());
   }
 }

@@ -15,6 +15,7 @@ import ha.agents.Operation;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.drbd.DrbdAgent;
+import ha.model.Formats;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
@@ -257,7 +258,8 @@ final class RealDiskFaultsTest {
 
     monitor(601);
     awaitState("100: cs:SyncSource");
-    new DrbdSettings(alice, ALICE, ResyncRates.DEFAULT).updateKernel(DB, ALL);
+    new DrbdSettings(alice, ALICE, ResyncRates.DEFAULT)
+        .updateKernel(DB, ALL, Formats.RESYNC_BY_SIZE);
     assertThat(alice.must("drbdadm resume-sync db; drbdadm cstate db")).isEqualTo("PausedSyncS");
     reconcile(WEB, ResyncRates.DEFAULT);
     awaitState("(?s)UpToDate/UpToDate.*UpToDate/UpToDate");
@@ -273,7 +275,7 @@ final class RealDiskFaultsTest {
     for (EmulatedHost host : hosts) {
       DrbdSettings settings = new DrbdSettings(host, host.name, rates);
       settings.updateFile(volume, () -> true);
-      settings.updateKernel(volume, ALL);
+      settings.updateKernel(volume, ALL, Formats.RESYNC_BY_SIZE);
     }
   }
 

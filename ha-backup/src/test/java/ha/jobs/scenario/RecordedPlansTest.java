@@ -161,6 +161,10 @@ final class RecordedPlansTest {
       case REMOVE_SNAPSHOT -> new VolumeRequest.RemoveSnapshot(WEB, snapshot());
       case BACK_UP -> new VolumeRequest.RunBackup(BackupSubject.SubjectKind.VM, "web", false);
       case PRUNE_BACKUPS -> new VolumeRequest.PruneBackups(Optional.empty(), false);
+      case REPAIR_BACKUPS -> {
+        leader.newestFormat = true;
+        yield new VolumeRequest.RepairBackups();
+      }
       case RESTORE ->
           new VolumeRequest.RestoreInPlace(
               WEB, ID, cluster.backUp(WEB), cluster.volume(WEB).id(), false);

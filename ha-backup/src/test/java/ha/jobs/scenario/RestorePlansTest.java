@@ -36,6 +36,7 @@ import ha.model.job.JobAction;
 import ha.model.job.JobResult;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
+import ha.model.job.RestoreTestDetail;
 import ha.model.job.RestoreTestDetail.BootSkipped;
 import ha.model.ledger.BackupCoverage;
 import ha.model.ledger.LedgerEntry;
@@ -48,6 +49,7 @@ import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.vm.VmPlanner;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,8 +104,8 @@ final class RestorePlansTest {
   @Test
   void aRestoreWaitsForARunningPruneJobUntilThatIsCanceled() throws Refusal {
     Job prune = submitPrune();
-    Job restore = cluster.submit(asNew("copy", cluster.backUp(WEB))).job().orElseThrow();
     assertThat(isQueued(prune)).isFalse();
+    Job restore = cluster.submit(asNew("copy", cluster.backUp(WEB))).job().orElseThrow();
     assertThat(isQueued(restore)).isTrue();
 
     leader.commit(
@@ -169,6 +171,65 @@ final class RestorePlansTest {
     assertThat(copy.spec().memoryBytes()).isEqualTo(1L << 30);
     assertThat(leader.context().isStopRequested(COPY)).isTrue();
     assertOwnsItsVolume(cluster, COPY);
+  }
+
+  @Test
+  void aFormerVmDoesNotStartWithTheAddressOfItsSuccessor() throws Refusal {
+    String yaml = TestLeader.YAML + BACKUP + VMS.replace("user: admin", "address: 10.0.0.50/24");
+    RestoreCluster former = new RestoreCluster(yaml);
+    former.leader.now = former.leader.now.minusSeconds(3600);
+    former.create(WEB);
+    BackupManifest backup = former.backUp(WEB);
+    RestoreCluster current = new RestoreCluster(yaml);
+    assertThat(current.create(WEB).uuid()).isNotEqualTo(former.vm(WEB).uuid());
+    var started =
+        new RestoreAsNew(
+            COPY,
+            ID,
+            backup,
+            StorageTarget.DEFAULT,
+            new TreeMap<>(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(true));
+
+    assertThatThrownBy(() -> current.submit(started)).hasMessageContaining("IP address of web");
+    assertThat(current.submit(asNew("copy", backup)).warnings())
+        .contains("copy has the IP address of web. It is added as stopped.");
+    current.finish();
+    assertThat(current.leader.context().isStopRequested(COPY)).isTrue();
+    JobAnswer moved = current.submit(asNew("moved", backup, "cloud-init.address", "10.0.0.51/24"));
+    assertThat(moved.warnings()).noneMatch(warning -> warning.contains("has the IP address"));
+  }
+
+  @Test
+  void aLimitedScheduleTestsTheVmsInRotationAtTheBackupRate() throws Refusal {
+    leader.newestFormat = true;
+    leader.configure(
+        leader.yaml().replace("/mnt/nas,", "/mnt/nas, test-count: 1,")
+            + "  db: {disks: {root: {size: 1G}}, storage: {volume-group: vg0}}\n");
+    cluster.create(new ResourceId("db"));
+    var settings = leader.context().definitions().backup().orElseThrow();
+    for (VmRecord vm : leader.record.vms()) {
+      StoredBackup backup = StoredBackup.of(ID, cluster.backUp(vm.name()));
+      BackupStatus first =
+          BackupStatus.initial(backup.subject(), settings.repository(), leader.now);
+      leader.commit(List.of(LedgerEntry.BackupChanged.to(leader.now, first.completed(backup))));
+    }
+    leader.author = Job.DAEMON + ALICE;
+    List<String> tested = new ArrayList<>();
+
+    for (int day = 0; day < 3; day++) {
+      leader.now = leader.now.plus(Duration.ofDays(1));
+      BackupSubject subject = due().orElseThrow().subject();
+      cluster.submit(new TestRestore(subject, ID, Optional.empty(), Optional.empty()));
+      assertThat(RestoreTestDetail.of(cluster.finish()).orElseThrow().bytesPerSecond())
+          .contains(100L << 20);
+      assertThat(due()).isEmpty();
+      tested.add(subject.name());
+    }
+
+    assertThat(tested.get(1)).isNotEqualTo(tested.get(0)).isNotEqualTo(tested.get(2));
   }
 
   @Test

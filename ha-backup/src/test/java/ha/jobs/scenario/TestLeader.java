@@ -91,6 +91,8 @@ final class TestLeader {
   boolean upgraded = true;
   boolean typedVms = true;
   boolean singleReplicas;
+  boolean newestFormat;
+  String author = "root@alice";
   final Set<NodeName> lost = new TreeSet<>();
   ClusterRecord record = ClusterRecord.EMPTY;
 
@@ -141,7 +143,7 @@ final class TestLeader {
                           .equals(Optional.of(FindingCode.CONFIG_MISSING_DEPENDENCY.code())));
           return List.of(new LedgerEntry.DefinitionsApplied(now, yaml, author, reason));
         },
-        !upgraded ? 5 : !typedVms ? 6 : singleReplicas ? 8 : 7,
+        !upgraded ? 5 : !typedVms ? 6 : newestFormat ? 9 : singleReplicas ? 8 : 7,
         TYPES);
   }
 
@@ -150,7 +152,7 @@ final class TestLeader {
     JobSubmission submission =
         new JobSubmission(new JobRequest(request, dryRun, ""), hosts, new TreeMap<>());
     JobDecision<JobAnswer> decision =
-        new JobDraft(context(), Json.read(Json.text(submission), JobSubmission.class), "root@alice")
+        new JobDraft(context(), Json.read(Json.text(submission), JobSubmission.class), author)
             .decide((_, after) -> after);
     commit(decision.entries());
     return decision.answer();

@@ -86,7 +86,8 @@ public sealed interface CallResult {
               e instanceof LedgerEntry.JobChanged
                   || e instanceof LedgerEntry.VolumeChanged
                   || e instanceof LedgerEntry.ImageChanged
-                  || e instanceof LedgerEntry.BackupChanged);
+                  || e instanceof LedgerEntry.BackupChanged
+                  || e instanceof LedgerEntry.RepositoryChanged);
     }
 
     /** For entries that do not depend on the location of the VMs. */

@@ -30,6 +30,7 @@ final class MetricCounters {
           .filter(kind -> !kind.equals(LedgerEntry.ImageChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.VmChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.BackupChanged.class))
+          .filter(kind -> !kind.equals(LedgerEntry.RepositoryChanged.class))
           .collect(
               Collectors.toMap(
                   kind -> kind, MetricCounters::name, (a, _) -> a, LinkedHashMap::new));

@@ -188,6 +188,7 @@ final class GeneratedRequestsTest {
                       Optional.empty(),
                       new TreeMap<>(),
                       Optional.empty(),
+                      Optional.empty(),
                       Optional.empty()))
               .toList();
       var target =

@@ -3,9 +3,12 @@ package ha.agents.command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * A running program with pipes for its three standard streams. Use the streams on platform threads:
@@ -13,6 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class PipedProgram implements AutoCloseable {
   private static final int SIGINT = 2;
+  private static final Pattern READ_BYTES = Pattern.compile("(?m)^rchar: (\\d{1,18})$");
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
   private final Process process;
@@ -42,6 +46,20 @@ public final class PipedProgram implements AutoCloseable {
     return process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)
         ? OptionalInt.of(process.exitValue())
         : OptionalInt.empty();
+  }
+
+  /** The bytes that the program has read from files, pipes and sockets; 0 if that is unknown. */
+  public long bytesRead() {
+    try {
+      String counters = Files.readString(Path.of("/proc", Long.toString(process.pid()), "io"));
+      return READ_BYTES
+          .matcher(counters)
+          .results()
+          .mapToLong(found -> Long.parseLong(found.group(1)))
+          .sum();
+    } catch (IOException e) {
+      return 0;
+    }
   }
 
   /** Sends SIGINT, unless the program has ended. */

@@ -1,9 +1,12 @@
 package ha.model.backup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import ha.model.FixedMap;
 import ha.model.ResourceId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * The section {@code backup} of the configuration.
@@ -12,6 +15,9 @@ import java.util.Optional;
  * @param zone the time zone of both schedules and of the retention periods
  * @param bytesPerSecond the maximum rate at which a backup reads; absent if it is unlimited
  * @param exclude the VMs and volumes that are backed up only on request
+ * @param schedules the VMs and volumes that have their own schedule, by name
+ * @param checkParts each day reads one of this many parts of the repository; absent if it is not
+ *     read
  */
 public record BackupSettings(
     RepositoryAddress repository,
@@ -20,7 +26,9 @@ public record BackupSettings(
     String zone,
     Retention keep,
     Optional<Long> bytesPerSecond,
-    List<ResourceId> exclude) {
+    List<ResourceId> exclude,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> schedules,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> checkParts) {
   public static final String SECTION = "backup";
 
   /** The value that turns a schedule off. */
@@ -35,9 +43,13 @@ public record BackupSettings(
    * @param schedule a Quartz expression; absent if they run only on request
    * @param timeout how long a test waits for the guest agent
    * @param skipBoot the VMs of which only the checksums are verified
+   * @param count the number of VMs and volumes that one run tests; absent if it tests all
    */
   public record RestoreTestSettings(
-      Optional<String> schedule, Duration timeout, List<ResourceId> skipBoot) {
+      Optional<String> schedule,
+      Duration timeout,
+      List<ResourceId> skipBoot,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> count) {
     public RestoreTestSettings {
       skipBoot = List.copyOf(skipBoot);
     }
@@ -45,6 +57,15 @@ public record BackupSettings(
 
   public BackupSettings {
     exclude = List.copyOf(exclude);
+    schedules = FixedMap.copyOf(schedules);
+  }
+
+  /** The Quartz expression for the subject's backups; empty if they run only on request. */
+  public Optional<String> scheduleOf(BackupSubject subject) {
+    return Optional.ofNullable(schedules.get(subject.name()))
+        .filter(_ -> subject.kind() != BackupSubject.SubjectKind.CLUSTER)
+        .or(() -> schedule)
+        .filter(_ -> includes(subject));
   }
 
   /** False if the subject is excluded from the schedule. */

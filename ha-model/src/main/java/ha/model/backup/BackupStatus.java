@@ -1,6 +1,8 @@
 package ha.model.backup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
+import ha.model.WallClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import java.util.Optional;
  * @param failure present if the latest attempt failed or was canceled
  * @param test the latest restore test
  * @param passedTest the latest restore test that passed; retention keeps its backup
+ * @param unprunedSince the time of the first backup since the last prune job
  */
 public record BackupStatus(
     BackupSubject subject,
@@ -22,7 +25,8 @@ public record BackupStatus(
     Optional<StoredBackup> last,
     Optional<BackupFailure> failure,
     Optional<RestoreTestResult> test,
-    Optional<RestoreTestResult> passedTest) {
+    Optional<RestoreTestResult> passedTest,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Instant> unprunedSince) {
   private static final Duration FIRST_RETRY = Duration.ofMinutes(10);
 
   /**
@@ -30,8 +34,15 @@ public record BackupStatus(
    *
    * @param job 0 if the job could not be started
    * @param attempts the number of such jobs since the last complete backup
+   * @param node the node that was to store the backup
    */
-  public record BackupFailure(Instant at, long job, String cause, boolean canceled, int attempts) {}
+  public record BackupFailure(
+      Instant at,
+      long job,
+      String cause,
+      boolean canceled,
+      int attempts,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<NodeName> node) {}
 
   /**
    * The result of a restore test.
@@ -58,29 +69,69 @@ public record BackupStatus(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
   public BackupStatus completed(StoredBackup backup) {
     return new BackupStatus(
-        subject, repository, since, Optional.of(backup), Optional.empty(), test, passedTest);
+        subject,
+        repository,
+        since,
+        Optional.of(backup),
+        Optional.empty(),
+        test,
+        passedTest,
+        unprunedSince.or(() -> Optional.of(backup.at())));
   }
 
-  public BackupStatus withLast(Optional<StoredBackup> newest) {
-    return new BackupStatus(subject, repository, since, newest, failure, test, passedTest);
+  /** After a prune job. {@code newest} is the newest backup that it has left. */
+  public BackupStatus pruned(Optional<StoredBackup> newest) {
+    return new BackupStatus(
+        subject, repository, since, newest, failure, test, passedTest, Optional.empty());
   }
 
-  public BackupStatus failed(Instant at, long job, String cause, boolean canceled) {
+  public BackupStatus failed(
+      Instant at, long job, String cause, boolean canceled, Optional<NodeName> node) {
     int attempts = failure.map(BackupFailure::attempts).orElse(0) + 1;
     Optional<BackupFailure> next =
-        Optional.of(new BackupFailure(at, job, cause, canceled, attempts));
-    return new BackupStatus(subject, repository, since, last, next, test, passedTest);
+        Optional.of(new BackupFailure(at, job, cause, canceled, attempts, node));
+    return new BackupStatus(
+        subject, repository, since, last, next, test, passedTest, unprunedSince);
   }
 
   public BackupStatus tested(RestoreTestResult result) {
     Optional<RestoreTestResult> latest = Optional.of(result);
     return new BackupStatus(
-        subject, repository, since, last, failure, latest, result.passed() ? latest : passedTest);
+        subject,
+        repository,
+        since,
+        last,
+        failure,
+        latest,
+        result.passed() ? latest : passedTest,
+        unprunedSince);
+  }
+
+  /**
+   * Without the times in the future, which would postpone all further backups. Do not store the
+   * result, because the current clock may be the wrong one.
+   */
+  public BackupStatus asOf(Instant now) {
+    return new BackupStatus(
+        subject,
+        repository,
+        WallClock.isInFuture(since, now) ? Instant.EPOCH : since,
+        last.filter(backup -> !WallClock.isInFuture(backup.at(), now)),
+        failure.filter(failed -> !WallClock.isInFuture(failed.at(), now)),
+        test,
+        passedTest,
+        unprunedSince.map(time -> WallClock.isInFuture(time, now) ? Instant.EPOCH : time));
+  }
+
+  /** The node that a retry avoids, because it may lack restic or the mount. */
+  public Optional<NodeName> failedNode() {
+    return failure.filter(failed -> !failed.canceled()).flatMap(BackupFailure::node);
   }
 
   /**
@@ -92,25 +143,32 @@ public record BackupStatus(
   }
 
   /**
-   * When the cluster starts the next backup. The delay after a failure doubles each time, up to the
-   * next scheduled time. A canceled backup is not retried.
+   * When the cluster starts the next scheduled backup. A failed one is retried, at the latest at
+   * the next scheduled time. A canceled backup is not retried.
    */
   public Optional<Instant> nextAttempt(BackupSettings settings, CronTimes times) {
     Optional<Instant> due = due(settings, times);
     if (failure.isEmpty() || due.isEmpty() || due.get().isAfter(failure.get().at())) {
       return due;
     }
-    BackupFailure failed = failure.get();
-    Optional<Instant> regular = scheduledAfter(failed.at(), settings, times);
-    Instant retry =
-        failed.at().plus(FIRST_RETRY.multipliedBy(1L << Math.clamp(failed.attempts() - 1, 0, 7)));
-    return failed.canceled() || regular.filter(retry::isAfter).isPresent()
+    Optional<Instant> regular = scheduledAfter(failure.get().at(), settings, times);
+    return failure.get().canceled() || regular.filter(nextRetry()::isAfter).isPresent()
         ? regular
-        : Optional.of(retry);
+        : Optional.of(nextRetry());
   }
 
-  private static Optional<Instant> scheduledAfter(
+  /** The earliest time for another attempt. The delay doubles after each failure. */
+  public Instant nextRetry() {
+    return failure
+        .map(failed ->
+            failed
+                .at()
+                .plus(FIRST_RETRY.multipliedBy(1L << Math.clamp(failed.attempts() - 1, 0, 7))))
+        .orElse(since);
+  }
+
+  private Optional<Instant> scheduledAfter(
       Instant after, BackupSettings settings, CronTimes times) {
-    return settings.schedule().flatMap(cron -> times.next(cron, settings.zone(), after));
+    return settings.scheduleOf(subject).flatMap(cron -> times.next(cron, settings.zone(), after));
   }
 }

@@ -1,5 +1,7 @@
 package ha.model.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import ha.model.NodeName;
 import ha.model.backup.BackupFile;
 import ha.model.backup.BackupSettings;
 import ha.model.backup.BackupSubject;
@@ -12,9 +14,14 @@ import java.util.Optional;
  *
  * @param settings as they were when the job was accepted
  * @param snapshot absent for the cluster's own files
+ * @param unchecked present if the job does not run {@code restic check}
  */
 public record BackupDetail(
-    String cluster, BackupSubject subject, BackupSettings settings, Optional<SnapshotSpec> snapshot)
+    String cluster,
+    BackupSubject subject,
+    BackupSettings settings,
+    Optional<SnapshotSpec> snapshot,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> unchecked)
     implements JobDetail {
   /** The result of storing a disk or an archive. */
   public record FileStored(BackupFile file) implements StepFinding {}
@@ -27,6 +34,13 @@ public record BackupDetail(
     return subject.kind() == BackupSubject.SubjectKind.CLUSTER
         ? "vm backup run --cluster-files (" + subject.name() + ")"
         : "vm backup run " + subject.name();
+  }
+
+  /** The node that sends the data to the repository. */
+  public NodeName node() {
+    return snapshot
+        .map(spec -> spec.nodes().getFirst())
+        .orElseGet(() -> new NodeName(subject.name()));
   }
 
   /** The backup that the job has completed. */

@@ -1,6 +1,8 @@
 package ha.model.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
+import ha.model.message.Code;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,13 +35,32 @@ public record Job(
   /** The cluster format that jobs and managed volumes need. */
   public static final int FORMAT = 5;
 
+  /** The start of the author of a daemon's own requests. The node's name follows. */
+  public static final String DAEMON = "had@";
+
+  /** Takes the place of the user in {@link #canceledBy}. */
+  public static final String GAVE_WAY = "a more urgent job";
+
   public Job {
     waitingFor = List.copyOf(waitingFor);
     failures = List.copyOf(failures);
   }
 
-  /** A step that failed; {@code node} is absent for a leader's step. */
-  public record StepFailure(JobAction action, Optional<NodeName> node, String cause) {
+  /**
+   * A step that failed.
+   *
+   * @param node absent for a leader's step
+   * @param code present if a program must recognize the cause
+   */
+  public record StepFailure(
+      JobAction action,
+      Optional<NodeName> node,
+      String cause,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Code> code) {
+    public StepFailure(JobAction action, Optional<NodeName> node, String cause) {
+      this(action, node, cause, Optional.empty());
+    }
+
     public String text() {
       return node.map(name -> "on " + name + ": ").orElse("") + cause;
     }
@@ -73,6 +94,16 @@ public record Job(
   /** True if the job does not go on to another step, because it has failed or was canceled. */
   public boolean stopsAfterStep() {
     return state == JobState.RUNNING && (canceledBy.isPresent() || !failures.isEmpty());
+  }
+
+  /** True if a daemon has requested the job, and no person waits for it. */
+  public boolean isAutomatic() {
+    return author.startsWith(DAEMON);
+  }
+
+  /** True if the job was canceled for a more urgent one. Its schedule requests it again. */
+  public boolean gaveWay() {
+    return canceledBy.equals(Optional.of(GAVE_WAY));
   }
 
   /** Why the job did not finish; empty if it did, or still can. */

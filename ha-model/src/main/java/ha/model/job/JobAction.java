@@ -53,11 +53,16 @@ public enum JobAction {
   WRITE_SNAPSHOT("write the snapshot to %s", Trait.FAILS_IF_OFF),
   END_OVERWRITE("let the cluster use %s again", Trait.PLAIN),
 
+  RESERVE_SNAPSHOT_SPACE(
+      "extend the other snapshots of %s, so that they survive the rollback", Trait.FAILS_IF_OFF),
   WAIT_FOR_REPOSITORY("wait for earlier jobs that use the backup repository", Trait.INTERRUPTIBLE),
   CHECK_REPOSITORY("check the backup repository", Trait.FAILS_IF_OFF),
   STORE_DISK("store %s in the repository", Trait.FAILS_IF_OFF),
   STORE_MANIFEST("complete the backup with its manifest", Trait.FAILS_IF_OFF),
   STORE_CLUSTER_FILES("store the configuration, keys and records", Trait.FAILS_IF_OFF),
+  READ_REPOSITORY("read and check a part of the repository", Trait.FAILS_IF_OFF),
+  REMOVE_DAMAGED_DATA("read the whole repository, and remove its damaged data", Trait.FAILS_IF_OFF),
+  DELETE_BROKEN_BACKUPS("delete the backups that still lack data", Trait.FAILS_IF_OFF),
   DELETE_BACKUPS("delete the backups that are no longer needed", Trait.FAILS_IF_OFF),
   PRUNE_REPOSITORY("free the unused space in the repository", Trait.FAILS_IF_OFF),
 

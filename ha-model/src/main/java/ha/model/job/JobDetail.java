@@ -8,6 +8,7 @@ public sealed interface JobDetail
     permits BackupDetail,
         ImageDetail,
         PruneDetail,
+        RepairDetail,
         RestoreDetail,
         RestoreTestDetail,
         SnapshotDetail {

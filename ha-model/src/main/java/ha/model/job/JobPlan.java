@@ -90,7 +90,8 @@ public record JobPlan(
     ADD_IMAGE,
     SYNC_IMAGE,
     REMOVE_IMAGE,
-    REPLICATE
+    REPLICATE,
+    REPAIR_BACKUPS
   }
 
   /** Such as {@code volume create web}. */

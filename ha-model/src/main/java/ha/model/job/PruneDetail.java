@@ -1,8 +1,11 @@
 package ha.model.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import ha.model.Phrases;
 import ha.model.backup.BackupSettings;
 import ha.model.backup.BackupStatus;
 import ha.model.backup.StoredBackup;
+import ha.model.message.Described;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,12 +15,14 @@ import java.util.Optional;
  * @param statuses the subjects to which the retention rules apply; all other backups are kept
  * @param remove if present, only the backup with this full ID is deleted
  * @param automatic if true, space is freed only after something was deleted
+ * @param part the part of the repository that the job reads first, counted from 1
  */
 public record PruneDetail(
     BackupSettings settings,
     List<BackupStatus> statuses,
     Optional<String> remove,
-    boolean automatic)
+    boolean automatic,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> part)
     implements JobDetail {
   public PruneDetail {
     statuses = List.copyOf(statuses);
@@ -28,11 +33,32 @@ public record PruneDetail(
    *
    * @param snapshots the number of restic snapshots, including those of interrupted backups
    * @param newest the newest remaining backup of each subject that has one
+   * @param misdated the IDs of the remaining backups whose time is in the future
    */
-  public record BackupsDeleted(int backups, int snapshots, List<StoredBackup> newest)
+  public record BackupsDeleted(
+      int backups,
+      int snapshots,
+      List<StoredBackup> newest,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> misdated)
       implements StepFinding {
     public BackupsDeleted {
       newest = List.copyOf(newest);
+      misdated = List.copyOf(misdated);
+    }
+  }
+
+  /**
+   * The result of the last step of a repair. Each entry is a short ID and the name of its subject.
+   */
+  public record BrokenBackupsDeleted(List<String> backups) implements StepFinding, Described {
+    public BrokenBackupsDeleted {
+      backups = List.copyOf(backups);
+    }
+
+    @Override
+    public String text() {
+      return "the repair has deleted %s that lacked data: %s"
+          .formatted(Phrases.counted(backups.size(), "backup"), Phrases.few(backups, 20, ", "));
     }
   }
 

@@ -1,5 +1,6 @@
 package ha.model.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.RepositoryAddress;
 import java.time.Duration;
@@ -10,9 +11,14 @@ import java.util.Optional;
  *
  * @param backup the ID of its manifest
  * @param timeout how long the job waits for the guest agent
+ * @param bytesPerSecond the maximum rate at which it reads the disks
  */
 public record RestoreTestDetail(
-    RepositoryAddress repository, BackupSubject subject, String backup, Duration timeout)
+    RepositoryAddress repository,
+    BackupSubject subject,
+    String backup,
+    Duration timeout,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> bytesPerSecond)
     implements JobDetail {
   /** The boot step could not start the guest. {@code reason} is the end of a sentence. */
   public record BootSkipped(String reason) implements StepFinding {}

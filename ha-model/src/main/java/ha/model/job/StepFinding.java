@@ -6,6 +6,7 @@ public sealed interface StepFinding
         BackupDetail.ManifestStored,
         ImageDetail.ImageStored,
         PruneDetail.BackupsDeleted,
+        PruneDetail.BrokenBackupsDeleted,
         RestoreTestDetail.BootSkipped,
         SnapshotFindings.ReplicaPrepared,
         SnapshotFindings.SnapshotCreated,

@@ -4,6 +4,8 @@ import ha.model.backup.BackupSettings;
 import ha.model.backup.BackupStatus;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.RepositoryAddress;
+import ha.model.backup.RepositoryStatus;
+import ha.model.backup.RepositoryStatus.RepositoryDamage;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.vm.VmRecord;
@@ -64,6 +66,25 @@ public record BackupCoverage(Definitions definitions, ClusterRecord record) {
   /** The results of all {@link #subjects} in the configured repository. */
   public List<BackupStatus> statuses() {
     return subjects().stream().flatMap(subject -> status(subject).stream()).toList();
+  }
+
+  /** The results of the checks of the configured repository. */
+  public Optional<RepositoryStatus> repository() {
+    return definitions
+        .backup()
+        .map(BackupSettings::repository)
+        .map(address ->
+            record
+                .repository()
+                .filter(known -> known.address().equals(address))
+                .orElseGet(() -> RepositoryStatus.initial(address)));
+  }
+
+  /** The known damage. Its repair does not wait for a subject that no longer exists. */
+  public Optional<RepositoryDamage> damage() {
+    return repository()
+        .flatMap(RepositoryStatus::damage)
+        .map(damage -> damage.awaiting(subjects()::contains));
   }
 
   public Optional<VmRecord> vm(BackupSubject subject) {

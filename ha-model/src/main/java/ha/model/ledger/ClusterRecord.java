@@ -8,6 +8,7 @@ import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.Term;
 import ha.model.backup.BackupStatus;
+import ha.model.backup.RepositoryStatus;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
@@ -57,6 +58,7 @@ import java.util.stream.Stream;
  * @param vms the typed VMs that jobs have created or converted
  * @param images the image library, by name
  * @param backups the results of backups and restore tests; see {@link BackupCoverage}
+ * @param repository the results of the checks of the latest backup repository
  */
 public record ClusterRecord(
     Position position,
@@ -82,7 +84,8 @@ public record ClusterRecord(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmOperation> operations,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmRecord> vms,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LibraryImage> images,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupStatus> backups) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupStatus> backups,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<RepositoryStatus> repository) {
   public static final int HISTORY_KEPT = 1000;
   static final int REVISIONS_KEPT = 50;
 
@@ -111,7 +114,8 @@ public record ClusterRecord(
           List.of(),
           List.of(),
           List.of(),
-          List.of());
+          List.of(),
+          Optional.empty());
 
   public ClusterRecord {
     members = FixedMap.copyOf(members);

@@ -103,6 +103,7 @@ final class EntryEvents implements OutageUpdate.Listener {
           LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
           LedgerEntry.BackupChanged _,
+          LedgerEntry.RepositoryChanged _,
           LedgerEntry.VmChanged _,
           LedgerEntry.ImageChanged _,
           LedgerEntry.VolumeChanged _ -> {}

@@ -8,6 +8,7 @@ import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.backup.BackupStatus;
 import ha.model.backup.BackupSubject;
+import ha.model.backup.RepositoryStatus;
 import ha.model.detection.Experience;
 import ha.model.job.Job;
 import ha.model.message.Code;
@@ -322,6 +323,9 @@ public sealed interface LedgerEntry {
           .toList();
     }
   }
+
+  /** The new results of the checks of the backup repository. From format 9 on. */
+  record RepositoryChanged(Instant at, RepositoryStatus status) implements LedgerEntry {}
 
   /** The new state of an image of the library, or (absent) its removal. From format 8 on. */
   record ImageChanged(Instant at, String name, Optional<LibraryImage> image)

@@ -53,6 +53,7 @@ final class LegacyHistoryText {
           LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
           LedgerEntry.BackupChanged _,
+          LedgerEntry.RepositoryChanged _,
           LedgerEntry.VmChanged _,
           LedgerEntry.ImageChanged _,
           LedgerEntry.VolumeChanged _,

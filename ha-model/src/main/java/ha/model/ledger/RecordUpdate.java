@@ -106,6 +106,7 @@ final class RecordUpdate {
       case LedgerEntry.VmChanged e -> vmChanged(e);
       case LedgerEntry.ImageChanged e -> images = e.applyTo(images);
       case LedgerEntry.BackupChanged _,
+          LedgerEntry.RepositoryChanged _,
           LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
           LedgerEntry.FormatRaised _,
@@ -151,7 +152,10 @@ final class RecordUpdate {
         images,
         entry instanceof LedgerEntry.BackupChanged e
             ? e.applyTo(former.backups())
-            : former.backups());
+            : former.backups(),
+        entry instanceof LedgerEntry.RepositoryChanged e
+            ? Optional.of(e.status())
+            : former.repository());
   }
 
   private void jobChanged(Job job) {

@@ -17,6 +17,19 @@ public record VerifyState(Optional<VerifySchedule> schedule, Optional<VerifyResu
 
   /** A comparison is due at {@code next}, and then at intervals of {@code every}. */
   public record VerifySchedule(Duration every, Instant next) {
+    /**
+     * As {@link #after}, but it also moves back a time that a wrong clock has put too far ahead.
+     */
+    public VerifySchedule realigned(Instant now) {
+      long ahead = Math.max(0, Duration.between(now, next).dividedBy(every));
+      return new VerifySchedule(every, next.minus(every.multipliedBy(ahead))).after(now);
+    }
+
+    /** The same schedule, due one interval earlier. */
+    public VerifySchedule earlier() {
+      return new VerifySchedule(every, next.minus(every));
+    }
+
     /** The same schedule, with the first due time after {@code now}. */
     public VerifySchedule after(Instant now) {
       if (next.isAfter(now)) {

@@ -2,7 +2,6 @@ package ha.model.yaml;
 
 import ha.model.definition.Definitions;
 import ha.model.definition.SourcePosition;
-import ha.model.key.Key;
 import ha.model.limit.Bounds;
 import ha.model.system.TextFile;
 import ha.model.system.TextFile.NotText;
@@ -80,9 +79,9 @@ public final class YamlReader {
     return findingsIn(fileLabel, text).errorsBeforeUpgrade();
   }
 
-  /** A key of the configuration that a daemon of this format cannot read. */
-  public static Optional<Key> keyNewerThan(int format, String text) {
-    return findingsIn("cluster.yaml", text).keyNewerThan(format);
+  /** A key or a value of the configuration that a daemon of this format cannot read. */
+  public static Optional<Findings.NewSyntax> newerThan(int format, String text) {
+    return findingsIn("cluster.yaml", text).newerThan(format);
   }
 
   private static Findings findingsIn(String fileLabel, String text) {

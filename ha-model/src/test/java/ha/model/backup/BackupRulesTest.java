@@ -61,7 +61,7 @@ class BackupRulesTest {
         "repository: 's3:https://key:canary@127.0.0.1/bucket'",
         "repository: 'sftp://user:canary@127.0.0.1/path'",
         "repository: 'sftp:-v:/path'",
-        "repository: /mnt/nas, schedule: '0 2 * * *'",
+        "repository: /mnt/nas, schedule: '0 2 * *'",
         "repository: /mnt/nas, keep-last: 0",
         "repository: /mnt/nas, max-rate: 100",
         "repository: /mnt/nas, zone: Mars",
@@ -110,14 +110,17 @@ class BackupRulesTest {
     BackupSettings settings = settings("");
     Instant due = SUNDAY.plus(Duration.ofDays(1));
     BackupStatus status = BackupStatus.initial(WEB, settings.repository(), SUNDAY);
-    assertThat(status.failed(SUNDAY.plusSeconds(60), 1, "", false).nextAttempt(settings, MIDNIGHT))
+    assertThat(
+            status
+                .failed(SUNDAY.plusSeconds(60), 1, "", false, Optional.empty())
+                .nextAttempt(settings, MIDNIGHT))
         .contains(due);
-    assertThat(status.failed(due, 1, "", true).nextAttempt(settings, MIDNIGHT))
+    assertThat(status.failed(due, 1, "", true, Optional.empty()).nextAttempt(settings, MIDNIGHT))
         .contains(due.plus(Duration.ofDays(1)));
 
     List<Long> minutes = new ArrayList<>();
     for (Instant at = due; minutes.size() < 9; ) {
-      status = status.failed(at, 1, "", false);
+      status = status.failed(at, 1, "", false, Optional.empty());
       at = status.nextAttempt(settings, MIDNIGHT).orElseThrow();
       minutes.add(Duration.between(due, at).toMinutes());
     }

@@ -2,7 +2,7 @@ package ha.model.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.model.key.Key;
+import ha.model.yaml.syntax.Findings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,7 +31,7 @@ final class KeyFormatsTest {
         section
             + "\nnodes: {alice: {links: [10.0.0.1]}}\n"
             + (section.startsWith("cluster") ? "" : "cluster: {name: a}\n");
-    assertThat(YamlReader.keyNewerThan(format - 1, yaml).map(Key::name)).contains(key);
-    assertThat(YamlReader.keyNewerThan(format, yaml)).isEmpty();
+    assertThat(YamlReader.newerThan(format - 1, yaml).map(Findings.NewSyntax::text)).contains(key);
+    assertThat(YamlReader.newerThan(format, yaml)).isEmpty();
   }
 }

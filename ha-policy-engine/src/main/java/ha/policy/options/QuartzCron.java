@@ -3,6 +3,7 @@ package ha.policy.options;
 import ha.model.backup.CronTimes;
 import ha.model.yaml.read.CronValidator;
 import java.text.ParseException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -46,5 +47,10 @@ public final class QuartzCron implements CronValidator, CronTimes {
     } catch (ParseException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
+  }
+
+  @Override
+  public boolean neverFires(String cron) {
+    return next(cron, "UTC", Instant.EPOCH.plus(Duration.ofDays(1))).isEmpty();
   }
 }

@@ -46,6 +46,9 @@ import picocli.CommandLine.Parameters;
 public final class DrbdResolveCommand implements Callable<Integer> {
   private final Context context;
 
+  /** The other command has already printed its JSON. */
+  private boolean isStep;
+
   @Mixin private final RequestOptions options = new RequestOptions();
 
   @Parameters(
@@ -67,6 +70,7 @@ public final class DrbdResolveCommand implements Callable<Integer> {
   /** Runs the command as a step of another one. */
   public int keep(ResourceId volume, NodeName node, RequestRunner runner, String reason)
       throws InterruptedException {
+    isStep = true;
     resource = volume;
     keep = node;
     return run(runner, reason);
@@ -163,10 +167,12 @@ public final class DrbdResolveCommand implements Callable<Integer> {
       // cluster now wants it promoted, and may already have mounted it.
       demand("primary", drbdadm.run(DrbdAction.FORCE_PRIMARY, device));
     }
-    context.print(
-        context
-            .page()
-            .add(Line.GOOD, "the data on this node is kept, and the replica is reconnecting"));
+    if (!isStep || !context.json()) {
+      context.print(
+          context
+              .page()
+              .add(Line.GOOD, "the data on this node is kept, and the replica is reconnecting"));
+    }
     return ExitCode.OK;
   }
 

@@ -8,18 +8,21 @@ import ha.cli.CommandFailure;
 import ha.cli.Session;
 import ha.cli.command.volume.StorageOptions;
 import ha.model.Phrases;
+import ha.model.WallClock;
 import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.backup.StoredBackup;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** Selects the backup that a command restores or tests. */
-record BackupChoice(BackupList repository, List<ManagedVolume> volumes) {
-  static BackupChoice of(Session session) {
+record BackupChoice(BackupList repository, List<ManagedVolume> volumes, Instant now) {
+  static BackupChoice of(Session session, Instant now) {
     return new BackupChoice(
-        session.ask(Endpoints.BACKUPS), session.ask(Endpoints.MANAGED_VOLUMES).volumes());
+        session.ask(Endpoints.BACKUPS), session.ask(Endpoints.MANAGED_VOLUMES).volumes(), now);
   }
 
   /** Without an ID, the newest backup. The cluster's own VM wins over others with its name. */
@@ -28,6 +31,8 @@ record BackupChoice(BackupList repository, List<ManagedVolume> volumes) {
         repository.backups().stream()
             .filter(backup -> backup.subject().name().equals(name))
             .filter(backup -> backup.id().startsWith(id.orElse("")))
+            // A wrong clock must not make an old backup the newest one.
+            .sorted(Comparator.comparing(backup -> !WallClock.isInFuture(backup.at(), now)))
             .toList();
     if (named.isEmpty() || id.filter(text -> text.length() < 8).isPresent()) {
       throw new CommandFailure(

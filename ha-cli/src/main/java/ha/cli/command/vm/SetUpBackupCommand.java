@@ -34,18 +34,25 @@ import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.yaml.YamlReader;
 import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.syntax.FindingCode;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.policy.options.QuartzCron;
-import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,6 +82,7 @@ final class SetUpBackupCommand implements Callable<Integer> {
 
   private final Context context;
   private final Map<String, Object> settings = new LinkedHashMap<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
 
   @Parameters(
       arity = "0..1",
@@ -99,16 +107,31 @@ final class SetUpBackupCommand implements Callable<Integer> {
 
   @Option(
       names = "--schedule",
-      paramLabel = "CRON",
+      paramLabel = "WHEN",
       description =
-          "Quartz cron expression, or 'never' (default: \"0 0 2 * * ?\", daily at 02:00).")
+          "A time such as 02:30, five crontab fields, a Quartz expression, or 'never' (default:"
+              + " daily at 02:00).")
   private @Nullable String schedule;
 
   @Option(
       names = "--test-schedule",
-      paramLabel = "CRON",
-      description = "Quartz cron expression for restore tests (default: never).")
+      paramLabel = "WHEN",
+      description =
+          "The same for restore tests of all backups (default: one VM each Saturday at 16:00).")
   private @Nullable String testSchedule;
+
+  @Option(
+      names = "--test-count",
+      paramLabel = "N",
+      description = "Test only this many VMs each time, in rotation.")
+  private @Nullable Integer testCount;
+
+  @Option(
+      names = "--check-days",
+      paramLabel = "N",
+      description =
+          "Read the whole repository within this many days to find damage, or 0 (default: 30).")
+  private @Nullable Integer checkDays;
 
   @Option(
       names = "--keep",
@@ -139,6 +162,9 @@ final class SetUpBackupCommand implements Callable<Integer> {
     Optional<BackupSettings> before = session.definitions().backup();
     RepositoryAddress address = address(before);
     collectSettings(address, before.isEmpty());
+    if (before.isEmpty()) {
+      addChecks(session);
+    }
     var _ = configure(session, true);
     RepositoryReady ready = connect(session, address);
     Definitions after = configure(session, false);
@@ -185,6 +211,8 @@ final class SetUpBackupCommand implements Callable<Integer> {
     }
     Optional.ofNullable(schedule).ifPresent(value -> settings.put("schedule", value));
     Optional.ofNullable(testSchedule).ifPresent(value -> settings.put("test-schedule", value));
+    Optional.ofNullable(testCount).ifPresent(value -> settings.put("test-count", value.toString()));
+    Optional.ofNullable(checkDays).ifPresent(value -> settings.put("check-days", value.toString()));
     Optional.ofNullable(maxRate).ifPresent(value -> settings.put("max-rate", value));
     List<String> periods =
         DefinitionKeys.of(BackupSettings.SECTION).names().stream()
@@ -200,6 +228,24 @@ final class SetUpBackupCommand implements Callable<Integer> {
             Fix.advice("use " + Phrases.any(periods) + " with a number, such as daily=14"));
       }
       settings.put(RETENTION_PREFIX + parts[0], parts[1]);
+    }
+  }
+
+  /**
+   * A cluster with an older daemon refuses the new keys. {@code hactl doctor} suggests them later.
+   */
+  private void addChecks(Session session) {
+    Map<String, Object> requested = new LinkedHashMap<>(settings);
+    settings.putIfAbsent("check-days", "30");
+    if (testSchedule == null) {
+      settings.put("test-schedule", "0 16 * * SAT");
+      settings.putIfAbsent("test-count", "1");
+    }
+    try {
+      var _ = configure(session, true);
+    } catch (CommandFailure e) {
+      settings.clear();
+      settings.putAll(requested);
     }
   }
 
@@ -221,6 +267,9 @@ final class SetUpBackupCommand implements Callable<Integer> {
         new ApplyRequest(
             ApplyRequest.EDITED, edit.text(), dryRun, Optional.of(current.number()), reason);
     for (Finding finding : session.ask(Endpoints.APPLY, request).findings()) {
+      if (finding.code().equals(Optional.of(FindingCode.CONFIG_SURPRISING_SCHEDULE.code()))) {
+        warnings.add(finding.message() + "; " + finding.fix());
+      }
       if (finding.severity() == Finding.Severity.ERROR) {
         throw new CommandFailure(
             ApiError.of(RequestError.INVALID_ARGUMENT, finding.message(), Fix.advice(finding.fix()))
@@ -282,15 +331,14 @@ final class SetUpBackupCommand implements Callable<Integer> {
     page.add(
         backup
                 .schedule()
-                .flatMap(cron -> new QuartzCron().next(cron, backup.zone(), context.now()))
-                .map(at ->
-                    "The next backups start in %s (%s %s)"
-                        .formatted(
-                            Times.rough(Duration.between(context.now(), at)),
-                            Times.minute(at, ZoneId.of(backup.zone())),
-                            backup.zone()))
+                .map(cron -> nextRuns(cron, backup.zone()))
+                .filter(runs -> !runs.isEmpty())
+                .map(runs ->
+                    "The next backups start on %s (%s)"
+                        .formatted(String.join(", ", runs), backup.zone()))
                 .orElse("No backups are scheduled; --schedule changes that")
             + ". To back up now, run: hactl vm backup run");
+    warnings.forEach(warning -> page.add(Line.WARNING, warning));
     for (NodeName node : ready.offline()) {
       page.add(
           Line.WARNING,
@@ -307,5 +355,16 @@ final class SetUpBackupCommand implements Callable<Integer> {
                 Line.WARNING,
                 "the volume %s is not backed up, because it has neither a file system nor a VM in the section 'vms'"
                     .formatted(volume.name())));
+  }
+
+  private List<String> nextRuns(String cron, String zone) {
+    Function<Instant, Optional<Instant>> next = after -> new QuartzCron().next(cron, zone, after);
+    DateTimeFormatter weekday =
+        DateTimeFormatter.ofPattern("EEE ", Locale.ENGLISH).withZone(ZoneId.of(zone));
+    return Stream.iterate(next.apply(context.now()), Optional::isPresent, run -> run.flatMap(next))
+        .limit(3)
+        .flatMap(Optional::stream)
+        .map(run -> weekday.format(run) + Times.minute(run, ZoneId.of(zone)))
+        .toList();
   }
 }

@@ -53,7 +53,7 @@ final class TestRestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     StoredBackup backup =
-        BackupChoice.of(new Session(context)).select(name, Optional.ofNullable(id));
+        BackupChoice.of(new Session(context), context.now()).select(name, Optional.ofNullable(id));
     return new JobStarter(context, options)
         .run(
             new TestRestore(

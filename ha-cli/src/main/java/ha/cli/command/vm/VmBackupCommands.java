@@ -7,6 +7,7 @@ import ha.api.job.BackupMessages.BackupList;
 import ha.api.job.BackupMessages.BackupQuery;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.api.job.VolumeRequest.PruneBackups;
+import ha.api.job.VolumeRequest.RepairBackups;
 import ha.api.job.VolumeRequest.RunBackup;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -50,6 +51,7 @@ record VmBackupCommands(Context context) {
         new ShowBackupCommand(),
         new TestRestoreCommand(context),
         new PruneBackupsCommand(),
+        new RepairBackupsCommand(),
         new RemoveBackupCommand());
   }
 
@@ -57,7 +59,7 @@ record VmBackupCommands(Context context) {
       name = "run",
       description = {
         "Back up now. Without arguments, back up everything that the schedule includes.",
-        "The backups run one after the other, and continue if you close the terminal."
+        "Each server stores one backup at a time. They continue if you close the terminal."
       },
       footer = {"", "Example: hactl vm backup run web"})
   final class RunBackupCommand implements Callable<Integer> {
@@ -158,6 +160,28 @@ record VmBackupCommands(Context context) {
     @Override
     public Integer call() {
       return new JobStarter(context, options).run(new PruneBackups(Optional.empty(), false));
+    }
+  }
+
+  @Command(
+      name = "repair",
+      description = {
+        "Read the whole repository, and remove its damaged data.",
+        "The cluster then makes new backups, which store that data again if the disks still have"
+            + " it. Finally, it deletes the backups that still lack data."
+      })
+  final class RepairBackupsCommand implements Callable<Integer> {
+    @Mixin private final JobOptions options = new JobOptions();
+
+    @Override
+    public Integer call() {
+      return new JobStarter(context, options)
+          .runConfirmed(
+              new RepairBackups(),
+              "Repair the repository?",
+              "The whole repository is read, and no backup runs meanwhile.",
+              "Backups that still lack data after the repair are deleted, together with their"
+                  + " intact disks.");
     }
   }
 

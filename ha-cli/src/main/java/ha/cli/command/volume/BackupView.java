@@ -15,9 +15,11 @@ import ha.model.backup.StoredBackup;
 import ha.model.job.BackupDetail;
 import ha.model.job.Job;
 import ha.model.job.PruneDetail.BackupsDeleted;
+import ha.model.job.PruneDetail.BrokenBackupsDeleted;
 import ha.model.key.Spelling;
 import java.time.ZoneId;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Shows backups and the results of their jobs. */
 public final class BackupView {
@@ -94,6 +96,11 @@ public final class BackupView {
                     Sizes.rounded(backup.addedBytes()),
                     job.plan().snapshot().isPresent() ? " (" + consistency(backup) + ")" : ""))
         .orElse(
-            Phrases.counted(deleted, "backup") + (deleted == 1 ? " was" : " were") + " deleted");
+            job.result().findings(BrokenBackupsDeleted.class).stream()
+                    .map(lost -> lost.text() + "; apart from that, ")
+                    .collect(Collectors.joining())
+                + Phrases.counted(deleted, "backup")
+                + (deleted == 1 ? " was" : " were")
+                + " deleted");
   }
 }

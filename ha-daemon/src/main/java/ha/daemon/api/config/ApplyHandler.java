@@ -24,7 +24,6 @@ import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.MigrationSettings;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.SourcePosition;
-import ha.model.key.Key;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Removal;
@@ -34,6 +33,7 @@ import ha.model.vm.VmSpec;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.syntax.Findings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -276,10 +276,10 @@ public final class ApplyHandler {
 
   /** Refuses keys and values that an older daemon of the cluster could not read. */
   private static void requireReadable(ApiView s, String yaml, Definitions next) throws Refusal {
-    Optional<Key> key =
-        s.format() < Build.NEWEST ? YamlReader.keyNewerThan(s.format(), yaml) : Optional.empty();
+    Optional<Findings.NewSyntax> key =
+        s.format() < Build.NEWEST ? YamlReader.newerThan(s.format(), yaml) : Optional.empty();
     if (key.isPresent()) {
-      requireFormat(key.get().since(), true, "'" + key.get().name() + "'", s);
+      requireFormat(key.get().since(), true, "'" + key.get().text() + "'", s);
     }
     requireFormat(
         Formats.SILENCES,

@@ -29,6 +29,7 @@ import ha.daemon.secret.BackupSetup;
 import ha.host.schedule.DaemonTasks;
 import ha.host.view.HostView;
 import ha.jobs.ClusterApi;
+import ha.jobs.JobLocks;
 import ha.jobs.NodeServices;
 import ha.jobs.runtime.JobRunner;
 import ha.jobs.runtime.NodeSteps;
@@ -36,11 +37,13 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
+import ha.model.job.Job;
 import ha.model.yaml.NodeConfig;
 import ha.storage.host.DrbdConfigFile;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageHost;
 import ha.storage.host.VolumeReconciler;
+import ha.storage.plan.VolumeJobs;
 import ha.vm.host.NodeInventory;
 import ha.vm.image.ImageFiles;
 import ha.vm.image.ImageWatch;
@@ -81,7 +84,7 @@ public final class JobAdapter
       Function<ApiCall, CompletableFuture<ApiReply>> loop) {
     this.config = config;
     self = config.node();
-    api = new DaemonApi(loop, "had@" + self);
+    api = new DaemonApi(loop, Job.DAEMON + self);
     definitions = () -> tasks.latest().definitions();
     // With the agents' journal, the next daemon kills the tools that this one leaves running.
     Commands commands = AgentAdapter.settings(config).commands();
@@ -110,7 +113,9 @@ public final class JobAdapter
             this::retryStart,
             state ->
                 EffectiveConfig.apply(
-                    state.definitions().orElseThrow(), state.record(), Instant.now()))
+                    state.definitions().orElseThrow(), state.record(), Instant.now()),
+            (record, volume) ->
+                new JobLocks(JobFeatures.ALL, record.jobs()).changer(VolumeJobs.LOCK, volume))
         .schedule();
   }
 

@@ -16,7 +16,7 @@ final class Aliases {
     for (Yaml.Entry entry : entries) {
       Key key = keys.byName().get(entry.key());
       if (key != null && key.since() > 0) {
-        findings.uses(key);
+        findings.uses(key.name(), key.since());
       }
       if (key == null || !key.isRenamed()) {
         continue;

@@ -1,16 +1,22 @@
 package ha.model.yaml.read;
 
 import ha.model.Durations;
+import ha.model.Formats;
 import ha.model.ResourceId;
 import ha.model.backup.BackupSettings;
 import ha.model.backup.BackupSettings.RestoreTestSettings;
 import ha.model.backup.RepositoryAddress;
 import ha.model.backup.Retention;
+import ha.model.backup.ScheduleSyntax;
 import ha.model.definition.DefinitionKeys;
+import ha.model.definition.SourcePosition;
 import ha.model.key.TextForms;
 import ha.model.yaml.syntax.FindingCode;
+import ha.model.yaml.syntax.Yaml;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Reads the section {@code backup}. */
 final class BackupReader {
@@ -28,7 +34,8 @@ final class BackupReader {
         new RestoreTestSettings(
             schedule(fields, "test-schedule"),
             Durations.parse(fields.text("test-timeout")),
-            names(fields, "test-skip-boot"));
+            names(fields, "test-skip-boot"),
+            fields.given("test-count").map(Integer::valueOf));
     String zone = fields.text("zone");
     Retention keep =
         new Retention(
@@ -38,9 +45,12 @@ final class BackupReader {
             fields.number("keep-monthly"));
     Optional<Long> rate = rate(fields);
     List<ResourceId> exclude = names(fields, "exclude");
+    SortedMap<String, String> schedules = ownSchedules(fields);
+    Optional<Integer> parts = Optional.of(fields.number("check-days")).filter(days -> days > 0);
     return repository(fields)
         .map(address ->
-            new BackupSettings(address, schedule, restoreTest, zone, keep, rate, exclude));
+            new BackupSettings(
+                address, schedule, restoreTest, zone, keep, rate, exclude, schedules, parts));
   }
 
   /** An unknown name is allowed, so that removing a VM does not make the configuration invalid. */
@@ -64,19 +74,70 @@ final class BackupReader {
     return address;
   }
 
+  private static SortedMap<String, String> ownSchedules(Fields fields) {
+    SortedMap<String, String> schedules = new TreeMap<>();
+    for (Yaml.Entry entry : fields.entries("schedules")) {
+      fields
+          .context
+          .text(entry.value(), entry.key())
+          .flatMap(text -> quartz(text, entry.position(), fields.context))
+          .ifPresent(cron -> schedules.put(entry.key(), cron));
+    }
+    return schedules;
+  }
+
   private static Optional<String> schedule(Fields fields, String key) {
-    Optional<String> cron =
-        Optional.of(fields.text(key)).filter(text -> !text.equals(BackupSettings.NEVER));
-    cron.flatMap(fields.context.cron::problem)
-        .ifPresent(why ->
-            fields.refuse(
-                FindingCode.CONFIG_INVALID_VALUE,
-                key,
-                "cron expression '" + cron.orElseThrow() + "' is not valid: " + why,
-                "'never', or the fields 'second minute hour day-of-month month day-of-week', with"
-                    + " '?' in one of the two day fields",
-                "use a value such as \"0 0 2 * * ?\" (daily at 02:00)"));
-    return cron;
+    SourcePosition position = fields.entry(key).map(Yaml.Entry::position).orElse(fields.position());
+    return Optional.of(fields.text(key))
+        .filter(text -> !text.equals(BackupSettings.NEVER))
+        .flatMap(text -> quartz(text, position, fields.context));
+  }
+
+  private static Optional<String> quartz(
+      String text, SourcePosition position, ReadContext context) {
+    String cron = text;
+    Optional<String> problem;
+    try {
+      cron = ScheduleSyntax.toQuartz(text);
+      problem = context.cron.problem(cron);
+    } catch (IllegalArgumentException e) {
+      problem = Optional.of(String.valueOf(e.getMessage()));
+    }
+    if (problem.isPresent()) {
+      context.findings.error(
+          FindingCode.CONFIG_INVALID_VALUE,
+          position,
+          "the schedule '" + text + "' is not valid: " + problem.get(),
+          "a time, the five fields of crontab, or a Quartz expression",
+          "use a value such as \"02:30\" (daily) or \"30 2 * * SUN\" (weekly)");
+      return Optional.empty();
+    }
+    if (!cron.equals(text)) {
+      context.findings.uses(text, Formats.REPOSITORY_CHECKS);
+    }
+    warnOfSurprises(text, cron, position, context);
+    return Optional.of(cron);
+  }
+
+  private static void warnOfSurprises(
+      String text, String cron, SourcePosition position, ReadContext context) {
+    ScheduleSyntax.numericWeekdaysAsNames(cron)
+        .ifPresent(days ->
+            context.findings.warning(
+                FindingCode.CONFIG_SURPRISING_SCHEDULE,
+                position,
+                "the schedule '%s' runs on %s, because Sunday is day 1 in a Quartz expression"
+                    .formatted(text, days),
+                "",
+                "write the weekdays as names, such as MON-FRI"));
+    if (context.cron.neverFires(cron)) {
+      context.findings.warning(
+          FindingCode.CONFIG_SURPRISING_SCHEDULE,
+          position,
+          "the schedule '" + text + "' never runs",
+          "",
+          "use a day that exists in that month");
+    }
   }
 
   private static Optional<Long> rate(Fields fields) {

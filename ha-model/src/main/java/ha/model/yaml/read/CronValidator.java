@@ -16,4 +16,9 @@ public interface CronValidator {
 
   /** The error in {@code cron}, or empty if it is valid. */
   Optional<String> problem(String cron);
+
+  /** True if a valid expression names no date that exists, such as February 30. */
+  default boolean neverFires(String cron) {
+    return false;
+  }
 }

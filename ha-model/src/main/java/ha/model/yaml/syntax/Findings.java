@@ -1,7 +1,6 @@
 package ha.model.yaml.syntax;
 
 import ha.model.definition.SourcePosition;
-import ha.model.key.Key;
 import ha.model.yaml.syntax.Finding.Severity;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +22,7 @@ public final class Findings {
   private final Set<Finding> all = new LinkedHashSet<>();
   private final Map<SourcePosition, ConfusableCharacter> suspects = new LinkedHashMap<>();
   private final Set<Finding> beforeUpgrade = new TreeSet<>();
-  private final List<Key> datedKeys = new ArrayList<>();
+  private final List<NewSyntax> newSyntax = new ArrayList<>();
   private boolean mild;
 
   /** Records a lookalike. It replaces an error at this position, or else becomes a warning. */
@@ -76,12 +75,15 @@ public final class Findings {
     }
   }
 
-  public void uses(Key key) {
-    datedKeys.add(key);
+  /** A key or a value, and the cluster format that introduced it. */
+  public record NewSyntax(String text, int since) {}
+
+  public void uses(String text, int since) {
+    newSyntax.add(new NewSyntax(text, since));
   }
 
-  public Optional<Key> keyNewerThan(int format) {
-    return datedKeys.stream().filter(key -> key.since() > format).findFirst();
+  public Optional<NewSyntax> newerThan(int format) {
+    return newSyntax.stream().filter(used -> used.since() > format).findFirst();
   }
 
   /** The errors that {@link #needsUpgrade} has recorded, sorted by source position. */
