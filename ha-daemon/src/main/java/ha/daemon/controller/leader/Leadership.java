@@ -261,7 +261,8 @@ public final class Leadership {
           attributes.watchdog(view.record(), from, c.value(), step);
       case Change.AttributeSet c -> {
         attributes.record(view.record(), from, c.attribute(), c.value(), step);
-        if (c.value().isPresent() && view.definitions().witnesses().contains(from)) {
+        if (c.value().isPresent()
+            && view.configuration().filter(d -> d.witnesses().contains(from)).isPresent()) {
           attributes.testWitnessDisk(from, c.attribute(), step);
         }
 
