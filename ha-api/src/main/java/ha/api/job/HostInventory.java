@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param hostName as DRBD sees it ({@code uname -n})
  * @param addresses the node's IP address on each cluster link
  * @param missingPrograms the missing programs that a job could need; the DRBD kernel module counts
- *     as {@code drbd}
+ *     as "drbd"
  * @param deviceNames the entries of {@code /dev} that start with {@code ha}, which a new volume
  *     group cannot use
  * @param drbdResources the names in use in the DRBD configuration or in the kernel
