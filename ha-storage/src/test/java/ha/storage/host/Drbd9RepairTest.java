@@ -22,15 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** The Secondary of DRBD 9.3.3 after a verification. The state has the form that it printed. */
 final class Drbd9RepairTest implements StorageHost {
-  private static final String STATE =
-      """
-      exists resource name:web role:Secondary suspended:no force-io-failures:no write-ordering:flush may_promote:no promotion_score:10102
-      exists connection name:web peer-node-id:0 conn-name:alice connection:Connected role:Primary congested:no ap-in-flight:0 rs-in-flight:0
-      exists device name:web volume:0 minor:100 backing_dev:/dev/ha/web disk:UpToDate client:no quorum:yes size:20440 read:16 written:456 al-writes:1 bm-writes:1 upper-pending:0 lower-pending:0 al-suspended:no blocked:no
-      exists peer-device name:web peer-node-id:0 conn-name:alice volume:0 replication:Established peer-disk:UpToDate peer-client:no resync-suspended:no received:0 sent:68 out-of-sync:%d pending:0 unacked:0
-      exists -
-      """;
-
   private int markedKib = 12;
   private int differingKib = 12;
 
@@ -49,6 +40,17 @@ final class Drbd9RepairTest implements StorageHost {
     assertThat(differingKib).isZero();
   }
 
+  private String state() {
+    return """
+    exists resource name:web role:Secondary suspended:no force-io-failures:no write-ordering:flush may_promote:no promotion_score:10102
+    exists connection name:web peer-node-id:0 conn-name:alice connection:Connected role:Primary congested:no ap-in-flight:0 rs-in-flight:0
+    exists device name:web volume:0 minor:100 backing_dev:/dev/ha/web disk:UpToDate client:no quorum:yes size:20440 read:16 written:456 al-writes:1 bm-writes:1 upper-pending:0 lower-pending:0 al-suspended:no blocked:no
+    exists peer-device name:web peer-node-id:0 conn-name:alice volume:0 replication:Established peer-disk:UpToDate peer-client:no resync-suspended:no received:0 sent:68 out-of-sync:%d pending:0 unacked:0
+    exists -
+    """
+        .formatted(markedKib);
+  }
+
   /** A reconnection clears the marks without a copy. */
   @Override
   public CommandOutcome run(Command command, Duration timeout) {
@@ -59,8 +61,7 @@ final class Drbd9RepairTest implements StorageHost {
     if (words.contains("invalidate") || words.contains("connect")) {
       markedKib = 0;
     }
-    return new CommandOutcome.Exited(
-        0, words.contains("events2") ? STATE.formatted(markedKib) : "", Duration.ZERO);
+    return new CommandOutcome.Exited(0, words.contains("events2") ? state() : "", Duration.ZERO);
   }
 
   @Override
