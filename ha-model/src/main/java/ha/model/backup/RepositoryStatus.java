@@ -1,5 +1,6 @@
 package ha.model.backup;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public record RepositoryStatus(
     }
 
     /** True if only the backups that cannot be restored are left to be deleted. */
+    @JsonIgnore
     public boolean isReadyForPrune() {
       return removed && pending.isEmpty();
     }

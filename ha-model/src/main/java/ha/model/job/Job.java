@@ -1,5 +1,6 @@
 package ha.model.job;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
 import ha.model.message.Code;
@@ -97,6 +98,7 @@ public record Job(
   }
 
   /** True if a daemon has requested the job, and no person waits for it. */
+  @JsonIgnore
   public boolean isAutomatic() {
     return author.startsWith(DAEMON);
   }
