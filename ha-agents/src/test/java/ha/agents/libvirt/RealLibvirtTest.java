@@ -75,10 +75,20 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
   void aClusterShutdownAbortsTheMigrationAndShortensTheStop() throws Exception {
     GuestDisk.create(disk.file(), false);
     bootWithASlowMigration();
-    cluster.shutdown = Optional.of(MonoClock.SYSTEM.now());
-    assertFailed(alice.run(Operation.MIGRATE_TO), "canceled on request");
+    intercept(
+        "domjobinfo",
+        (command, deadline) -> {
+          if (MigrationProgress.of(
+                  alice.calls.attributes, alice.calls.of(Operation.STOP).resource())
+              .isPresent()) {
+            cluster.shutdown = Optional.of(MonoClock.SYSTEM.now());
+          }
+          return alice.host.commands().run(command, deadline);
+        });
+    assertFailed(alice.run(Operation.MIGRATE_TO), "canceled, because the guests must shut down");
+    assertFailed(alice.run(Operation.MIGRATE_TO), "not migrated, because the guests must shut");
     AgentCall stop = alice.calls.of(Operation.STOP, Duration.ofMinutes(5));
-    assertDegraded(alice.agent.perform(stop), "deadline of the cluster shutdown");
+    assertDegraded(alice.agent.perform(stop), "deadline of the cluster or host shutdown");
     assertThat(stop.remaining()).isGreaterThan(Duration.ofMinutes(2));
     assertThat(alice.host.qemuProcesses()).isEmpty();
   }
