@@ -81,7 +81,7 @@ final class DoctorSizesTest extends CommandTest {
     assertThat(doctor("backup: {repository: /mnt/nas}"))
         .contains(
             "a round of backups 5 h",
-            "9 min 64 GiB of idle guests' memory",
+            "9 min 64 GiB of memory, if the guests are idle",
             "a full resynchronization 29 h");
     assertThat(run().hactl("doctor", "-o", "json").out()).contains("estimates", "BACKUP_ROUND");
   }

@@ -201,7 +201,7 @@ public record SizeDiagnosis(
           Optional.of(node),
           definitions.servers().size() > 1 ? memory : 0,
           migrationRate,
-          "of idle guests' memory");
+          "of memory, if the guests are idle");
     }
     long replicated =
         managed.volumes().stream()
@@ -214,7 +214,7 @@ public record SizeDiagnosis(
         Optional.empty(),
         replicated,
         ResyncRates.of(definitions).minimum() * MIB,
-        "of busy volumes");
+        "of volumes, while they are in use");
     return all;
   }
 
