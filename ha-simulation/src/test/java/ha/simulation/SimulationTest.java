@@ -33,7 +33,7 @@ final class SimulationTest {
 
   /** Every fault may hit the witness: it is cut off, dies, sleeps, its disk is slow or full. */
   @ParameterizedTest(name = "seed {0}, with a witness")
-  @ValueSource(longs = {1, 2, 3, 4, 910054})
+  @ValueSource(longs = {1, 2, 3, 4, 910054, 7800006})
   void theRulesAreKeptWithAWitness(long seed) {
     Simulation.Order order =
         new Simulation.Order(seed, 0, true, Variant.SOUND, false, Optional.empty());

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class FailureDetector {
   static final String BAD_DISK = "it cannot write to its state disk (full, read-only or hanging)";
 
+  private static final int MIN_BEATS_PER_LEASE = 3;
+
   private final AgreementState state;
   private final Map<NodeName, Peer> peers = new LinkedHashMap<>();
 
@@ -143,8 +145,7 @@ final class FailureDetector {
     }
     peer.gone = DownEvidence.NOTHING;
     peer.portClosed = false;
-    if (beat.personal().filter(PeerMessage.Personal::asks).isPresent()
-        && !state.hubs.watch(peer.name)) {
+    if (needsAnswer(peer, beat)) {
       state.heartbeats.sendSoon(peer.name);
     }
     PeerMessage.Echo echo = beat.echoes().get(state.self);
@@ -166,6 +167,20 @@ final class FailureDetector {
       noteInTerm(peer, beat, mine);
     }
     return true;
+  }
+
+  /**
+   * Whether the regular heartbeats would acknowledge this one too late. A peer that has missed a
+   * change of the timeouts may have a much shorter lease. Only the node with the longer lease
+   * answers, so the answers cannot loop.
+   */
+  private boolean needsAnswer(Peer peer, PeerMessage.Beat beat) {
+    boolean shortLease =
+        beat.lease().compareTo(state.settings.lease()) < 0
+            && beat.lease().toNanos() < MIN_BEATS_PER_LEASE * state.hubs.interval().toNanos();
+    return shortLease
+        || (beat.personal().filter(PeerMessage.Personal::asks).isPresent()
+            && !state.hubs.watch(peer.name));
   }
 
   private void isBack(Peer peer) {

@@ -122,6 +122,32 @@ final class DetectionChangeTest {
     assertThat(world.leader()).isPresent();
   }
 
+  /** One node's lease ends between the other's heartbeats, and the majority needs both. */
+  @ParameterizedTest
+  @CsvSource({"alice, bob", "bob, alice"})
+  void aNodeWithOutdatedTimesCanCompleteTheMajority(String outdated, String current) {
+    Map<String, String> slow = Map.of("heartbeat", "4s", "detection", "32s", "lease", "24s");
+    World world =
+        new World(
+            5,
+            Set.of(),
+            ClusterSettings.of("test", key -> Optional.ofNullable(slow.get(key))),
+            World.electorate("alice", "bob", "carol"));
+    world.startAll();
+    world.run(Duration.ofSeconds(20));
+    world.all().forEach(Host::powerOff);
+    List.of(outdated, current).forEach(name -> world.host(name).start());
+    world.host(outdated).event(new AgreementEvent.SettingsChanged(written("1s 15s")));
+
+    world.run(Duration.ofMinutes(2));
+
+    for (int second = 0; second < 10; second++) {
+      world.run(Duration.ofSeconds(1));
+      assertThat(world.together(List.of(world.host(outdated), world.host(current)))).isTrue();
+    }
+    assertThat(world.violations).isEmpty();
+  }
+
   /** The peer has the entry in its log, but does not know its effect yet. */
   @ParameterizedTest
   @CsvSource({"1s 1s, 2s 1s", "2s 1s, 1s 1s", "1s 1s, 3s 1s", "3s 1s, 1s 1s", "1s 4s, 2s 1s"})

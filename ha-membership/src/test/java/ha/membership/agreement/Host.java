@@ -7,6 +7,7 @@ import ha.membership.ledger.LedgerStore;
 import ha.membership.ledger.MemoryDisk;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.definition.ClusterSettings;
 import ha.model.ledger.LedgerEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,6 +58,7 @@ final class Host {
   private final Deque<AgreementEvent> whilePaused = new ArrayDeque<>();
   private long pausedUntil;
   private long process;
+  private Optional<ClusterSettings> changedSettings = Optional.empty();
   private long fence;
   private LedgerEntry.@Nullable TermBegan began;
   private long fenceFrom = Long.MIN_VALUE;
@@ -141,6 +143,7 @@ final class Host {
     if (sameBoot) {
       event(new AgreementEvent.LastManIsCurrent());
     }
+    changedSettings = Optional.empty();
     tick(process);
   }
 
@@ -161,7 +164,7 @@ final class Host {
       return;
     }
     event(new AgreementEvent.Tick());
-    Duration half = world.settings.heartbeat().dividedBy(2);
+    Duration half = changedSettings.orElse(world.settings).heartbeat().dividedBy(2);
     long jitter = world.timing.nextLong(5_000_000);
     world.at(half.plusNanos(jitter), () -> tick(of));
   }
@@ -213,6 +216,9 @@ final class Host {
   }
 
   void event(AgreementEvent event) {
+    if (event instanceof AgreementEvent.SettingsChanged(ClusterSettings settings)) {
+      changedSettings = Optional.of(settings);
+    }
     Agreement present = agreement;
     if (present == null) {
       return;
