@@ -50,16 +50,20 @@ record CallRouter(
         asked.isPresent()
             && agreement.view().peers().stream().anyMatch(p -> p.node().equals(asked.get()));
     if (known && origin.isHere()) {
-      calls.forward(asked.get(), false, origin.number(), call, now, out);
+      calls.forward(forwarded(asked.get(), origin, call), false, now, out);
       return true;
     }
     Optional<NodeName> leader = controller.leader().filter(node -> !node.equals(self));
     boolean elsewhere = leader.isPresent() && asked.isEmpty() && Routes.needsLeader(call);
     if (elsewhere && origin.isHere() && !(witness && WitnessFilter.answersItself(call))) {
-      calls.forward(leader.get(), true, origin.number(), call, now, out);
+      calls.forward(forwarded(leader.get(), origin, call), true, now, out);
       return true;
     }
     return false;
+  }
+
+  private CoreEffect.ForwardCall forwarded(NodeName to, OpenCalls.Origin origin, ApiCall call) {
+    return new CoreEffect.ForwardCall(to, origin.number(), call, agreement.view().term());
   }
 
   /**
@@ -71,7 +75,9 @@ record CallRouter(
     return origin
         .from()
         .filter(_ -> controller.isLeading() && !call.method().equals(Endpoint.Method.GET.name()))
-        .filter(sender -> !agreement.view().members().containsKey(sender))
+        .filter(sender ->
+            !agreement.view().members().containsKey(sender)
+                || origin.term().filter(agreement.view().term()::newerThan).isPresent())
         .map(sender ->
             ApiError.of(
                 RequestError.LEADER_CHANGED,

@@ -236,7 +236,7 @@ public final class NodeCore {
         executeAll(handler.evaluated(e.number(), e.what(), ground, this::apiView, now));
       }
       case CoreEvent.LocalCallAnswered e -> calls.answer(e.number(), e.reply(), out);
-      case CoreEvent.CallForwarded e -> onCall(OpenCalls.Origin.of(e.from(), e.number()), e.call());
+      case CoreEvent.CallForwarded e -> onCall(OpenCalls.Origin.of(e), e.call());
       case CoreEvent.CallAnswered e -> calls.answered(e, out);
       case CoreEvent.LinkStatesChanged e -> {
         links = e.links();

@@ -11,6 +11,7 @@ import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.message.Fix;
 import java.time.Duration;
@@ -38,13 +39,13 @@ final class OpenCalls {
   private long numbers;
 
   /** Where a call came from: this node's own API, or another node. */
-  record Origin(Optional<NodeName> from, long number) {
+  record Origin(Optional<NodeName> from, long number, Optional<Term> term) {
     static Origin here(long number) {
-      return new Origin(Optional.empty(), number);
+      return new Origin(Optional.empty(), number, Optional.empty());
     }
 
-    static Origin of(NodeName from, long number) {
-      return new Origin(Optional.of(from), number);
+    static Origin of(CoreEvent.CallForwarded call) {
+      return new Origin(Optional.of(call.from()), call.number(), call.term());
     }
 
     boolean isHere() {
@@ -83,16 +84,12 @@ final class OpenCalls {
   }
 
   /** Forwards a local call to the leader or to the node that it concerns. */
-  void forward(
-      NodeName to,
-      boolean asLeader,
-      long number,
-      ApiCall call,
-      MonoTime now,
-      List<CoreEffect> out) {
-    boolean changes = !call.method().equals(Endpoint.Method.GET.name());
-    forwarded.put(number, new Forwarded(to, asLeader, changes, false, now.plus(FORWARD_TIMEOUT)));
-    out.add(new CoreEffect.ForwardCall(to, number, call));
+  void forward(CoreEffect.ForwardCall call, boolean asLeader, MonoTime now, List<CoreEffect> out) {
+    boolean changes = !call.call().method().equals(Endpoint.Method.GET.name());
+    forwarded.put(
+        call.number(),
+        new Forwarded(call.to(), asLeader, changes, false, now.plus(FORWARD_TIMEOUT)));
+    out.add(call);
   }
 
   void answer(long number, ApiReply reply, List<CoreEffect> out) {

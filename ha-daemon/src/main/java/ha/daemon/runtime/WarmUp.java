@@ -240,7 +240,10 @@ final class WarmUp {
       case CoreEffect.SendController e ->
           send(name, e.to(), new DaemonMessage.Controller(e.message()));
       case CoreEffect.ForwardCall e ->
-          send(name, e.to(), new DaemonMessage.Call(e.number(), e.call(), List.of()));
+          send(
+              name,
+              e.to(),
+              new DaemonMessage.Call(e.number(), e.call(), List.of(), Optional.of(e.term())));
       case CoreEffect.ForwardAnswer e ->
           send(name, e.to(), new DaemonMessage.Reply(e.number(), e.reply()));
       case CoreEffect.RunOnWorker e -> later(name, e.work().get());

@@ -151,7 +151,7 @@ final class Bus {
   /** The replies of {@code to} to a call that {@code from} forwards unchecked. */
   List<ApiReply> passedOn(NodeName from, NodeName to, ApiCall call) {
     passedBack.clear();
-    step(to, new CoreEvent.CallForwarded(from, ++numbers, call));
+    step(to, new CoreEvent.CallForwarded(from, ++numbers, call, Optional.empty()));
     settle();
     return List.copyOf(passedBack);
   }
@@ -223,7 +223,10 @@ final class Bus {
       case CoreEffect.SendController e ->
           send(from, e.to(), new CoreEvent.MessageReceived(from, e.message()));
       case CoreEffect.ForwardCall e ->
-          send(from, e.to(), new CoreEvent.CallForwarded(from, e.number(), e.call()));
+          send(
+              from,
+              e.to(),
+              new CoreEvent.CallForwarded(from, e.number(), e.call(), Optional.of(e.term())));
       case CoreEffect.ForwardAnswer e -> {
         passedBack.add(e.reply());
         send(from, e.to(), new CoreEvent.CallAnswered(from, e.number(), e.reply()));

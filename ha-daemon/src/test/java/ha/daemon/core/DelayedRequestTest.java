@@ -6,6 +6,8 @@ import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.controller.event.CoreEffect;
+import ha.daemon.controller.event.CoreEvent;
 import ha.model.NodeName;
 import ha.model.json.Json;
 import java.time.Duration;
@@ -42,6 +44,39 @@ final class DelayedRequestTest {
         .matches(ApiReply::succeeded);
 
     var _ = bus.passedOn(BOB, ALICE, apply(BOB, "delayed"));
+
+    assertThat(bus.core(ALICE).controller().record().revision().orElseThrow().yaml())
+        .contains("newer");
+  }
+
+  @Test
+  void itIsDroppedAlsoAfterItsSenderHasRejoined() {
+    Bus bus = new Bus(YAML, List.of(ALICE, BOB, new NodeName("carol")));
+    bus.pass(Duration.ofSeconds(5));
+    CoreEffect.ForwardCall delayed =
+        bus
+            .effects(
+                BOB,
+                new CoreEvent.Called(bus.call(BOB, apply(BOB, "first")), apply(BOB, "delayed")))
+            .stream()
+            .filter(CoreEffect.ForwardCall.class::isInstance)
+            .map(CoreEffect.ForwardCall.class::cast)
+            .findFirst()
+            .orElseThrow();
+    bus.silent.add(ALICE);
+    bus.silent.add(BOB);
+    bus.pass(Duration.ofSeconds(10));
+    bus.silent.clear();
+    bus.pass(Duration.ofSeconds(10));
+    assertThat(bus.answers(bus.call(BOB, apply(BOB, "newer"))))
+        .singleElement()
+        .matches(ApiReply::succeeded);
+
+    bus.step(
+        ALICE,
+        new CoreEvent.CallForwarded(
+            BOB, delayed.number(), delayed.call(), Optional.of(delayed.term())));
+    bus.settle();
 
     assertThat(bus.core(ALICE).controller().record().revision().orElseThrow().yaml())
         .contains("newer");

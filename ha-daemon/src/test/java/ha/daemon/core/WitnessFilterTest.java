@@ -101,7 +101,9 @@ final class WitnessFilterTest {
   private String passedOn(Endpoint<?, ?> endpoint, String author) {
     ApiCall call =
         new ApiCall(endpoint.method().name(), endpoint.path(), "node=alice", STANDBY, author);
-    return bus.effects(ALICE, new CoreEvent.CallForwarded(CAROL, 1, call)).stream()
+    return bus
+        .effects(ALICE, new CoreEvent.CallForwarded(CAROL, 1, call, Optional.empty()))
+        .stream()
         .filter(CoreEffect.ForwardAnswer.class::isInstance)
         .map(effect -> ((CoreEffect.ForwardAnswer) effect).reply().body())
         .findFirst()

@@ -315,7 +315,10 @@ public final class SimulatedDaemon {
       case CoreEffect.SendController e ->
           send(e.to(), new CoreEvent.MessageReceived(machine.name(), e.message()));
       case CoreEffect.ForwardCall e ->
-          send(e.to(), new CoreEvent.CallForwarded(machine.name(), e.number(), e.call()));
+          send(
+              e.to(),
+              new CoreEvent.CallForwarded(
+                  machine.name(), e.number(), e.call(), Optional.of(e.term())));
       case CoreEffect.ForwardAnswer e ->
           send(e.to(), new CoreEvent.CallAnswered(machine.name(), e.number(), e.reply()));
       case CoreEffect.Answer e -> {

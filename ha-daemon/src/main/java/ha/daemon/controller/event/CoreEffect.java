@@ -163,7 +163,7 @@ public sealed interface CoreEffect {
   // ---- of the rest of the core ---------------------------------------------------------------
 
   /** Forwards an API call that only the leader can answer. */
-  record ForwardCall(NodeName to, long number, ApiCall call) implements CoreEffect {}
+  record ForwardCall(NodeName to, long number, ApiCall call, Term term) implements CoreEffect {}
 
   /** The reply to a call that {@code to} forwarded. */
   record ForwardAnswer(NodeName to, long number, ApiReply reply) implements CoreEffect {}

@@ -14,6 +14,7 @@ import ha.membership.agreement.PeerMessage;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Term;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Revision;
@@ -126,7 +127,8 @@ public sealed interface CoreEvent {
   record CallEvaluated(long number, CallResult what) implements CoreEvent {}
 
   /** A call forwarded to this node because it is the leader or the subject of the call. */
-  record CallForwarded(NodeName from, long number, ApiCall call) implements CoreEvent {}
+  record CallForwarded(NodeName from, long number, ApiCall call, Optional<Term> term)
+      implements CoreEvent {}
 
   /** The reply to a forwarded call. */
   record CallAnswered(NodeName from, long number, ApiReply reply) implements CoreEvent {}

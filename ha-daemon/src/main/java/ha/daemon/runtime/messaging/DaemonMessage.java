@@ -6,7 +6,9 @@ import ha.daemon.controller.event.ControllerMessage;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.links.KnownKeys;
 import ha.model.Incarnation;
+import ha.model.Term;
 import java.util.List;
+import java.util.Optional;
 
 /** A message between daemons. */
 public sealed interface DaemonMessage {
@@ -19,8 +21,10 @@ public sealed interface DaemonMessage {
    * A forwarded API call.
    *
    * @param accepts the supported reply encodings; older daemons omit this and read only plain JSON
+   * @param term the sender's leader term; older daemons omit it
    */
-  record Call(long number, ApiCall call, List<String> accepts) implements DaemonMessage {}
+  record Call(long number, ApiCall call, List<String> accepts, Optional<Term> term)
+      implements DaemonMessage {}
 
   /** The node keys that the sender knows. Not delivered to the core. */
   record Keys(KnownKeys known) implements DaemonMessage {}

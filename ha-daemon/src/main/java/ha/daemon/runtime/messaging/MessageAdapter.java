@@ -165,7 +165,8 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
 
   public void send(CoreEffect.ForwardCall effect) {
     DaemonMessage frame =
-        new DaemonMessage.Call(effect.number(), effect.call(), List.of(Gzip.GZIP));
+        new DaemonMessage.Call(
+            effect.number(), effect.call(), List.of(Gzip.GZIP), Optional.of(effect.term()));
     sender.execute(() ->
         MessageCodec.encode(frame, false)
             .ifPresentOrElse(
@@ -318,7 +319,8 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
           new CoreEvent.ForAgreement(
               new AgreementEvent.PeerMessageReceived(from, f.life(), f.message()));
       case DaemonMessage.Controller f -> new CoreEvent.MessageReceived(from, f.message());
-      case DaemonMessage.Call f -> new CoreEvent.CallForwarded(from, f.number(), f.call());
+      case DaemonMessage.Call f ->
+          new CoreEvent.CallForwarded(from, f.number(), f.call(), f.term());
       case DaemonMessage.Reply f -> new CoreEvent.CallAnswered(from, f.number(), f.reply());
       case DaemonMessage.Keys _ -> throw new IllegalArgumentException("keys are not for the core");
     };

@@ -127,7 +127,7 @@ final class MessageAdapterTest {
       await()
           .atMost(SOON)
           .until(() -> {
-            asked.send(new CoreEffect.ForwardCall(LEADER, 7, CALL));
+            asked.send(new CoreEffect.ForwardCall(LEADER, 7, CALL, Term.NONE));
             return !leaderHeard.isEmpty();
           });
       assertThat(forwarded().call()).isEqualTo(CALL);
