@@ -20,6 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Makes calls of agents for tests, and keeps the attributes that these set. */
 public final class Calls implements AttributeSink {
+  public MonoClock clock = MonoClock.SYSTEM;
+
   public final Map<String, String> attributes = new ConcurrentHashMap<>();
   private final AgentRef agent;
   private final ResourceId resource;
@@ -106,14 +108,14 @@ public final class Calls implements AttributeSink {
         new TreeMap<>(parameters),
         new TreeMap<>(environment),
         timeout,
-        MonoClock.SYSTEM.now().plus(timeout),
+        clock.now().plus(timeout),
         term,
         node,
         Optional.of(node),
         Optional.of(new NodeName("bob")),
         sink.orElse(this),
         commands,
-        MonoClock.SYSTEM);
+        clock);
   }
 
   /** A command runner for tests that do not read the journal. */

@@ -22,6 +22,7 @@ import ha.agents.WrongParameter;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Inactive;
 import ha.agents.vm.BootWait;
+import ha.agents.vm.MigrationLimit;
 import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.ResumePermit;
 import ha.agents.vm.TypedGuest;
@@ -269,11 +270,7 @@ public final class LibvirtAgent implements ResourceAgent {
 
   @Override
   public AgentResult migrateTo(AgentCall call) throws InterruptedException {
-    if (cluster.shutdownDeadline().isPresent()) {
-      return AgentResult.failed("not migrated, because the guests must shut down now");
-    }
-    MigrationLimit limit = new MigrationLimit(call.clock());
-    return limit.run(() -> migrate(call, limit));
+    return MigrationLimit.supervise(call, cluster, limit -> migrate(call, limit));
   }
 
   private AgentResult migrate(AgentCall call, MigrationLimit limit) throws InterruptedException {

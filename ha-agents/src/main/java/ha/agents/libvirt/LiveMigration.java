@@ -5,6 +5,7 @@ import ha.agents.AgentResult;
 import ha.agents.ClusterView;
 import ha.agents.command.Following;
 import ha.agents.libvirt.DomainStatus.Active;
+import ha.agents.vm.MigrationLimit;
 import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.VmParameters;
 import ha.host.libvirt.DomainState.Phase;
@@ -61,7 +62,7 @@ final class LiveMigration {
       MigrationLimit limit) {
     this.paused = paused;
     this.call = call;
-    this.watch = new MigrationWatch(call, cluster, limit::check);
+    this.watch = new MigrationWatch(call, cluster, limit);
     this.domain = domain;
     this.uuid = domain.uuid().orElseThrow();
     this.host = host;

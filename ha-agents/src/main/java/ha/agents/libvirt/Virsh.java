@@ -8,6 +8,7 @@ import ha.agents.ToolRun.Answer;
 import ha.agents.Tools;
 import ha.agents.command.Command;
 import ha.agents.command.Following;
+import ha.agents.vm.MigrationLimit;
 import ha.host.ToolQuery;
 import ha.host.libvirt.BatchOutput;
 import ha.host.libvirt.DomainState;

@@ -10,7 +10,6 @@ import ha.model.vm.MigrationProgress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 
 /** Reports the progress of a live migration, and aborts it on request. It runs on the source. */
 public final class MigrationWatch {
@@ -32,18 +31,11 @@ public final class MigrationWatch {
   private final AgentCall call;
   private final ClusterView cluster;
   private final String id = UUID.randomUUID().toString();
-  private final Function<TransferState, Optional<String>> limit;
+  private final MigrationLimit limit;
   private volatile Optional<String> aborted = Optional.empty();
   private volatile boolean ended;
 
-  /** For a transfer that only its timeout or a request ends. */
-  public MigrationWatch(AgentCall call, ClusterView cluster) {
-    this(call, cluster, _ -> Optional.empty());
-  }
-
-  /** {@code limit} gets each state of the transfer, and returns a reason to abort it. */
-  public MigrationWatch(
-      AgentCall call, ClusterView cluster, Function<TransferState, Optional<String>> limit) {
+  public MigrationWatch(AgentCall call, ClusterView cluster, MigrationLimit limit) {
     this.limit = limit;
     this.call = call;
     this.cluster = cluster;
@@ -92,7 +84,7 @@ public final class MigrationWatch {
         MonoTime now = call.clock().now();
         // Before and after the transfer there is nothing to abort.
         if (state.isPresent()) {
-          aborted = cancel.or(() -> limit.apply(state.get()));
+          aborted = cancel.or(() -> limit.check(state.get()));
           if (aborted.isPresent()) {
             transfer.abort();
           }

@@ -8,6 +8,7 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.Seen;
+import ha.agents.vm.MigrationLimit;
 import ha.agents.vm.VmParameters;
 import ha.host.xen.Domain;
 import ha.host.xen.Domain.State;
@@ -32,11 +33,13 @@ final class Migration {
   private final AgentCall call;
   private final DomainIdentity identity;
   private final String host;
+  private final MigrationLimit limit;
   private final Hypervisor here;
   private final Hypervisor there;
 
-  Migration(AgentCall call, DomainIdentity identity, String host) {
+  Migration(AgentCall call, DomainIdentity identity, String host, MigrationLimit limit) {
     this.call = call;
+    this.limit = limit;
     this.identity = identity;
     this.host = host;
     this.here = Hypervisor.here(call);
@@ -74,7 +77,8 @@ final class Migration {
   private AgentResult transfer(Domain domain) throws InterruptedException {
     Duration reserved = call.share(RESERVED_SHARE, MOST_RESERVED);
     Duration forIt = call.remaining().minus(reserved);
-    AgentResult said = here.migrate(domain.id(), host, call.clock().now().plus(forIt));
+    AgentResult said =
+        limit.runTransfer(() -> here.migrate(domain.id(), host, call.clock().now().plus(forIt)));
     return settle(said.reason());
   }
 

@@ -31,8 +31,8 @@ final class SaveHelper implements MemoryTransfer {
     return process()
         .flatMap(process -> OptionalFiles.anyText(process.resolve("io")))
         .flatMap(io -> WRITTEN.matcher(io).results().findFirst())
-        .map(written -> Math.max(0, memoryBytes - Long.parseLong(written.group(1))))
-        .map(left -> new TransferState(memoryBytes, left, memoryBytes - left));
+        .map(written -> Long.parseLong(written.group(1)))
+        .map(sent -> new TransferState(memoryBytes, Math.max(0, memoryBytes - sent), sent));
   }
 
   /** On SIGTERM the helper fails cleanly, and {@code xl} then resumes the domain on this host. */

@@ -21,6 +21,7 @@ import ha.agents.Watch;
 import ha.agents.WrongParameter;
 import ha.agents.command.Following;
 import ha.agents.vm.BootWait;
+import ha.agents.vm.MigrationLimit;
 import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.ResumePermit;
 import ha.agents.vm.TypedGuest;
@@ -395,6 +396,10 @@ public final class XenAgent implements ResourceAgent {
 
   @Override
   public AgentResult migrateTo(AgentCall call) throws InterruptedException {
+    return MigrationLimit.supervise(call, cluster, limit -> migrate(call, limit));
+  }
+
+  private AgentResult migrate(AgentCall call, MigrationLimit limit) throws InterruptedException {
     Optional<DomainIdentity> identity = identity(call);
     Optional<NodeName> target = call.migrationTarget();
     Optional<String> host = target.flatMap(t -> VmParameters.host(call, t, cluster.record()));
@@ -412,13 +417,14 @@ public final class XenAgent implements ResourceAgent {
     if (!domain.get().isAlive()) {
       return AgentResult.failed("not migrated: " + domain.get().sentence());
     }
-    Migration migration = new Migration(call, identity.get(), host.get());
-    return permit.during(call, () -> migrate(call, domain.get(), migration));
+    Migration migration = new Migration(call, identity.get(), host.get(), limit);
+    MigrationWatch watch = new MigrationWatch(call, cluster, limit);
+    return permit.during(call, () -> migrate(call, domain.get(), migration, watch));
   }
 
-  private AgentResult migrate(AgentCall call, Domain domain, Migration migration)
+  private AgentResult migrate(
+      AgentCall call, Domain domain, Migration migration, MigrationWatch watch)
       throws InterruptedException {
-    MigrationWatch watch = new MigrationWatch(call, cluster);
     PauseTimer timer = new PauseTimer();
     try (Following _ =
         call.commands()

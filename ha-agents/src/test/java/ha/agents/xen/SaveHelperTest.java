@@ -32,4 +32,10 @@ class SaveHelperTest {
     helper(41, 4, 500);
     assertThat(transfer.state()).isEmpty();
   }
+
+  @Test
+  void laterPassesCountAsProgress() throws IOException {
+    helper(41, 3, 2500);
+    assertThat(new SaveHelper(system, 3, 1000).state()).contains(new TransferState(1000, 0, 2500));
+  }
 }

@@ -15,6 +15,8 @@ import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.builtin.BuiltInProvider;
+import ha.agents.command.Commands;
+import ha.agents.command.MonoClock;
 import ha.agents.xen.XenDouble.Fate;
 import ha.agents.xen.XenDouble.Guest;
 import ha.host.xen.DomainList;
@@ -25,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** The life cycle of a domain: create, crash, conflict, migrate, shut down and destroy. */
@@ -276,6 +279,24 @@ class XenAgentTest extends AgentContract {
     assertThat(xen.asked).anyMatch(a -> a.matches("ssh .*ConnectTimeout=60 -- bob xl list.*"));
     within(Operation.MIGRATE_TO, Duration.ofSeconds(10));
     assertThat(xen.asked).anyMatch(a -> a.matches("ssh .*ConnectTimeout=5 -- bob xl list.*"));
+  }
+
+  @Test
+  void aMigrationWithoutProgressEndsLongBeforeItsTimeout() throws Exception {
+    started();
+    AtomicLong minutes = new AtomicLong();
+    Commands hanging =
+        (command, deadline) -> {
+          if (command.arguments().contains("migrate")) {
+            minutes.set(9);
+            Thread.sleep(Duration.ofMinutes(1));
+          }
+          return xen.run(command, deadline);
+        };
+    calls.running(hanging).clock =
+        () -> MonoClock.SYSTEM.now().plus(Duration.ofMinutes(minutes.get()));
+
+    assertFailed(within(Operation.MIGRATE_TO, Duration.ofDays(1)), "keeps running", "no progress");
   }
 
   @Test

@@ -1,6 +1,8 @@
-package ha.agents.libvirt;
+package ha.agents.vm;
 
+import ha.agents.AgentCall;
 import ha.agents.AgentResult;
+import ha.agents.ClusterView;
 import ha.agents.command.MonoClock;
 import ha.agents.vm.MigrationWatch.TransferState;
 import ha.model.Durations;
@@ -14,9 +16,9 @@ import java.util.concurrent.FutureTask;
  * Ends a live migration for lack of progress. Its timeout is a day by default, because 64 GiB of
  * memory need ten minutes for each pass over 1 GbE.
  */
-final class MigrationLimit {
+public final class MigrationLimit {
   /** The limit for any wait of a migration other than the transfer. */
-  static final Duration MAX_HANG = Duration.ofMinutes(10);
+  public static final Duration MAX_HANG = Duration.ofMinutes(10);
 
   /** Leaves time for the abort and the rollback. */
   private static final Duration MAX_STALL = MAX_HANG.dividedBy(2);
@@ -31,14 +33,20 @@ final class MigrationLimit {
   private Optional<TransferState> last = Optional.empty();
   private volatile MonoTime advanced;
 
-  MigrationLimit(MonoClock clock) {
+  /** A migration that takes its limit as an argument. */
+  @FunctionalInterface
+  public interface LimitedMigration {
+    AgentResult run(MigrationLimit limit) throws InterruptedException;
+  }
+
+  public MigrationLimit(MonoClock clock) {
     this.clock = clock;
     started = clock.now();
     advanced = started;
   }
 
   /** The reason to abort a transfer that is in this state now. */
-  Optional<String> check(TransferState state) {
+  public Optional<String> check(TransferState state) {
     MonoTime now = clock.now();
     if (!last.equals(Optional.of(state))) {
       last = Optional.of(state);
@@ -54,17 +62,30 @@ final class MigrationLimit {
         : Optional.empty();
   }
 
-  /**
-   * Runs the whole migration, and interrupts it if it hangs, as it does when QEMU does not respond.
-   */
-  AgentResult run(AgentResult.Part migration) throws InterruptedException {
+  /** Runs a whole migration, and interrupts it if the hypervisor does not respond. */
+  public static AgentResult supervise(
+      AgentCall call, ClusterView cluster, LimitedMigration migration) throws InterruptedException {
+    if (cluster.shutdownDeadline().isPresent()) {
+      return AgentResult.failed("not migrated, because the guests must shut down now");
+    }
+    MigrationLimit limit = new MigrationLimit(call.clock());
+    return limit.run(MAX_HANG, () -> migration.run(limit));
+  }
+
+  /** Interrupts a hanging transfer early enough that the agent can still find the guest. */
+  public AgentResult runTransfer(AgentResult.Part transfer) throws InterruptedException {
+    return run(MAX_HANG.minusMinutes(2), transfer);
+  }
+
+  private AgentResult run(Duration timeout, AgentResult.Part migration)
+      throws InterruptedException {
     FutureTask<AgentResult> task = new FutureTask<>(migration::run);
     Thread worker = Thread.ofPlatform().daemon().name("migration").start(task);
     try {
       while (!worker.join(POLL)) {
-        if (advanced.plus(MAX_HANG).before(clock.now())) {
+        if (advanced.plus(timeout).before(clock.now())) {
           return new AgentResult.TimedOut(
-              "the migration has made no progress for " + Durations.text(MAX_HANG));
+              "the migration has made no progress for " + Durations.text(timeout));
         }
       }
       return task.get();

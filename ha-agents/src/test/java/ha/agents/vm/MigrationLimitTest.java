@@ -1,4 +1,4 @@
-package ha.agents.libvirt;
+package ha.agents.vm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,7 +55,7 @@ final class MigrationLimitTest {
     AtomicBoolean ended = new AtomicBoolean();
 
     AgentResult result =
-        limit.run(() -> {
+        limit.runTransfer(() -> {
           try {
             minutes.set(11);
             new CountDownLatch(1).await();
