@@ -70,7 +70,9 @@ public final class InlineVms {
         name, uuid, chosen, volume.name(), volume.id(), devices, spec, Optional.of(spec), true);
   }
 
-  /** The definition without the stamp, and without the parts that libvirt adds by default. */
+  /**
+   * The definition without the stamp, the I/O thread, and the parts that libvirt adds by default.
+   */
   public static String definition(VmRecord vm) {
     String text = VmRenderer.render(vm);
     if (vm.hypervisor() == HypervisorType.XEN) {
@@ -80,7 +82,9 @@ public final class InlineVms {
     remove(
         domain,
         element ->
-            List.of("metadata", "controller", "memballoon", "address").contains(element.name()));
+            List.of("metadata", "controller", "memballoon", "address", "iothreads")
+                .contains(element.name()));
+    domain.all("devices/disk/driver").forEach(driver -> driver.attributes().remove("iothread"));
     return domain.xml();
   }
 

@@ -156,4 +156,15 @@ final class VmRendererTest {
 
     assertThat(CpuModels.mitigations(List.of("md-clear", "vmx"))).containsExactly("md-clear");
   }
+
+  @Test
+  void aDiskUsesTheIoThreadOnlyIfTheGuestIsKnownToHaveIt() throws Exception {
+    VmRecord vm = SampleVms.create(DISK);
+    assertThat(VmRenderer.render(vm)).contains("<iothreads>1</iothreads>", "iothread='1'");
+    assertThat(VmRenderer.of(vm.hypervisor()).device(vm, vm.stored().getFirst()))
+        .contains("<disk")
+        .doesNotContain("iothread");
+    assertThat(VmRenderer.render(SampleVms.create(DISK + "raw: <iothreads>0</iothreads>")))
+        .doesNotContain("iothread='1'");
+  }
 }

@@ -208,11 +208,28 @@ final class LibvirtRenderer implements VmRenderer {
   @Override
   public String definition(VmRecord vm) {
     XmlTree domain = XmlTree.parseEditable(generated(vm));
-    merge(domain, raw(vm));
+    List<XmlTree> raw = raw(vm);
+    // The user's own list of threads may lack the first one.
+    if (!vm.spec().hasSataDisks()
+        && raw.stream().noneMatch(element -> element.name().startsWith("iothread"))) {
+      addIoThread(domain);
+    }
+    merge(domain, raw);
     if (domain.children().stream().anyMatch(element -> element.name().startsWith("qemu:"))) {
       domain.attributes().put("xmlns:qemu", "http://libvirt.org/schemas/domain/qemu/1.0");
     }
     return domain.xml();
+  }
+
+  /**
+   * A write to suspended DRBD blocks its thread, which must not be QEMU's main loop. A hot-plugged
+   * disk gets the thread at the next start, because the running guest may not have one.
+   */
+  private static void addIoThread(XmlTree domain) {
+    domain.children().add(XmlTree.parseEditable("<iothreads>1</iothreads>"));
+    domain.all("devices/disk").stream()
+        .filter(disk -> disk.first("readonly").isEmpty())
+        .forEach(disk -> disk.first("driver").orElseThrow().attributes().put("iothread", "1"));
   }
 
   /** A raw element replaces the generated one with its name, but most devices are added. */
