@@ -152,6 +152,7 @@ final class RealDrbdTest extends EmulatedPair {
     host(ALICE).must("dd if=/dev/urandom of=/dev/ha/web bs=4k seek=100 count=3 oflag=direct");
     submit(new VolumeRequest.VerifyVolume(WEB));
     assertThat(assertDone().result().differentBytes()).contains(3 * 4096L);
+    assertThat(host(ALICE).must("dmesg")).contains("Starting Online Verify from sector 800");
     // DRBD keeps its marks although these blocks are equal again.
     host(BOB).must("dd if=/dev/zero of=/dev/drbd100 bs=4k seek=100 count=3 oflag=direct");
     submit(new VolumeRequest.VerifyVolume(WEB));

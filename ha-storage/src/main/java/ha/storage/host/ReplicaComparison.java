@@ -20,6 +20,8 @@ import java.util.regex.Pattern;
  */
 record ReplicaComparison(StorageTools tools, DrbdDevice drbd, IntConsumer progress) {
   private static final int SECTOR_BYTES = 512;
+  private static final long MIN_GAP_SECTORS = (64 << 20) / SECTOR_BYTES;
+  private static final Map<String, String> STOP_NOW = Map.of("stop", "0");
   private static final Pattern DIFFERENCE =
       Pattern.compile("Out of sync: start=([0-9]{1,18}), size=([0-9]{1,18}) \\(sectors\\)");
 
@@ -27,8 +29,13 @@ record ReplicaComparison(StorageTools tools, DrbdDevice drbd, IntConsumer progre
   record SectorRange(long start, long end) {}
 
   long differentBytes() throws IOException, InterruptedException {
-    Optional<List<SectorRange>> first = compare();
-    Optional<List<SectorRange>> second = first.orElse(List.of()).isEmpty() ? first : compare();
+    // A run that an earlier daemon has started may have begun anywhere, and can take a day.
+    if (drbd.is(DrbdStatistics::isVerifying)) {
+      tools.succeeds(verify(STOP_NOW));
+      StorageTools.await(() -> !drbd.is(DrbdStatistics::isVerifying));
+    }
+    Optional<List<SectorRange>> first = compare(Map.of("start", "0"), progress);
+    Optional<List<SectorRange>> second = compareAgain(first.orElse(List.of()));
     if (first.isPresent() && second.isPresent()) {
       return SECTOR_BYTES * overlap(first.get(), second.get());
     }
@@ -49,35 +56,58 @@ record ReplicaComparison(StorageTools tools, DrbdDevice drbd, IntConsumer progre
                 "the replicas are not connected and in sync; the link or a disk may have failed"));
   }
 
+  /** Reads only the parts of the disk that have differed. */
+  private Optional<List<SectorRange>> compareAgain(List<SectorRange> differences)
+      throws IOException, InterruptedException {
+    List<SectorRange> all = new ArrayList<>();
+    for (SectorRange span : spans(differences)) {
+      Optional<List<SectorRange>> found =
+          compare(Map.of("start", "" + span.start(), "stop", "" + span.end()), _ -> {});
+      if (found.isEmpty()) {
+        return found;
+      }
+      all.addAll(found.get());
+    }
+    return Optional.of(all);
+  }
+
+  /** Joins neighboring ranges, which are in ascending order, because each run takes a second. */
+  static List<SectorRange> spans(List<SectorRange> ranges) {
+    List<SectorRange> spans = new ArrayList<>();
+    for (SectorRange range : ranges) {
+      boolean near = !spans.isEmpty() && range.start() - spans.getLast().end() < MIN_GAP_SECTORS;
+      spans.add(near ? new SectorRange(spans.removeLast().start(), range.end()) : range);
+    }
+    return spans;
+  }
+
   /** Empty if the kernel log does not contain the whole run. */
-  private Optional<List<SectorRange>> compare() throws IOException, InterruptedException {
-    // A run that an earlier daemon has started may have begun anywhere.
-    StorageTools.await(() -> !drbd.is(DrbdStatistics::isVerifying));
+  private Optional<List<SectorRange>> compare(Map<String, String> range, IntConsumer percent)
+      throws IOException, InterruptedException {
     DrbdStatistics before = requireInSync();
-    verify(Map.of("start", "0"));
+    tools.run(verify(range));
     try {
       StorageTools.await(() -> {
         Optional<DrbdStatistics> running = drbd.statistics().filter(DrbdStatistics::isVerifying);
         // An estimate: the counter also includes the reads of the volume's user.
         running.ifPresent(now ->
-            progress.accept(
+            percent.accept(
                 Math.clamp(
                     100 * (now.readKib() - before.readKib()) / Math.max(1, now.sizeKib()), 0, 99)));
         return running.isEmpty();
       });
     } catch (InterruptedException e) {
-      verify(Map.of("stop", "0"));
+      tools.run(verify(STOP_NOW));
       throw e;
     }
     // The kernel writes its summary before it leaves the verifying state.
     return lastRun(tools.query("dmesg"), drbd.disk().minor(), requireInSync().outOfSyncKib() == 0);
   }
 
-  private void verify(Map<String, String> range) throws IOException, InterruptedException {
-    tools.run(
-        drbd.isDrbd9()
-            ? DrbdDriver.verify(drbd.name(), drbd.number().orElse(0), range)
-            : DrbdDriver.verify(drbd.disk().minor(), range));
+  private List<String> verify(Map<String, String> range) throws IOException, InterruptedException {
+    return drbd.isDrbd9()
+        ? DrbdDriver.verify(drbd.name(), drbd.number().orElse(0), range)
+        : DrbdDriver.verify(drbd.disk().minor(), range);
   }
 
   /**

@@ -49,4 +49,13 @@ final class ReplicaComparisonTest {
                 first, List.of(new SectorRange(96, 104), new SectorRange(192, 400))))
         .isEqualTo(12);
   }
+
+  @Test
+  void theSecondRunSkipsTheSpaceBetweenDistantDifferences() {
+    SectorRange distant = new SectorRange(1L << 32, (1L << 32) + 8);
+    assertThat(
+            ReplicaComparison.spans(
+                List.of(new SectorRange(8, 16), new SectorRange(800, 824), distant)))
+        .containsExactly(new SectorRange(8, 824), distant);
+  }
 }
