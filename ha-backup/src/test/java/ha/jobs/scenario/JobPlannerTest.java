@@ -49,6 +49,18 @@ final class JobPlannerTest {
   private final SortedMap<String, String> openDevices = new TreeMap<>();
 
   @Test
+  void aBlockedPortIsFoundBeforeTheZeroing() throws Refusal {
+    assertThat(leader.submit(create("web", GIB), true, hosts()).job().orElseThrow().plan().steps())
+        .extracting(JobStep::action)
+        .containsSubsequence(
+            JobAction.CONNECT,
+            JobAction.UNCONFIGURE,
+            JobAction.ZERO,
+            JobAction.CREATE_METADATA,
+            JobAction.CONNECT);
+  }
+
+  @Test
   void aDryRunPlansTheStepsAndRecordsNothing() throws Refusal {
     ClusterRecord before = leader.record;
     var answer = leader.submit(create("web", GIB), true, hosts());

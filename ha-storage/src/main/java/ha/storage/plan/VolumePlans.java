@@ -19,6 +19,7 @@ import java.util.Optional;
  */
 public final class VolumePlans {
   private static final List<NodeName> LEADER = List.of();
+  private static final long LONG_ZEROING_BYTES = 1L << 30;
 
   public final List<JobStep> steps = new ArrayList<>();
   public final List<JobStep> rollback = new ArrayList<>();
@@ -48,6 +49,12 @@ public final class VolumePlans {
   private void fill(ManagedVolume volume) {
     allocate(volume, volume.nodes());
     addIf(volume.seed().isPresent(), JobAction.WRITE_SEED, volume, volume.nodes());
+    if (!volume.isSingle() && volume.bytes() >= LONG_ZEROING_BYTES) {
+      // A trial connection finds a blocked port before the zeroing, which can take hours.
+      add(JobAction.CREATE_METADATA, volume, volume.nodes());
+      add(JobAction.CONNECT, volume, volume.nodes());
+      add(JobAction.UNCONFIGURE, volume, volume.nodes());
+    }
     add(JobAction.ZERO, volume, volume.nodes());
     connect(volume);
   }
