@@ -73,6 +73,7 @@ public final class LiveHost {
       otherManagers();
       migrationNetwork();
       LvmFilter.check(source, definitions).ifPresent(issues::add);
+      InitramfsRules.check(source).ifPresent(issues::add);
       software.putAll(SoftwareVersions.of(source, issues::add));
       certificates.addAll(DeviceCertificates.of(definitions, config.node(), issues::add));
     }

@@ -16,7 +16,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -229,5 +231,18 @@ class LiveHostTest {
           vm: {agent: libvirt, with: {config: /etc/vm.xml}}
         """;
     return codes(NODE, CLUSTER + vm).contains("lvm-scans-drbd");
+  }
+
+  @Test
+  void anInitramfsWithMdadmMustBeNewerThanTheVolumes() throws Exception {
+    machine.file("/etc/udev/rules.d/59-ha-web-disk.rules", "");
+    machine.file("/boot/initrd.img-6.12.0", "");
+    Files.setLastModifiedTime(
+        machine.source().at("/boot/initrd.img-6.12.0"), FileTime.from(Instant.EPOCH));
+    assertThat(codes(NODE, CLUSTER)).doesNotContain("initramfs-outdated");
+    machine.file("/usr/share/initramfs-tools/hooks/mdadm", "");
+    assertThat(codes(NODE, CLUSTER)).contains("initramfs-outdated");
+    machine.file("/boot/initrd.img-6.12.0", "rebuilt");
+    assertThat(codes(NODE, CLUSTER)).doesNotContain("initramfs-outdated");
   }
 }

@@ -104,7 +104,10 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
     String hostName = host.read("/proc/sys/kernel/hostname").orElse("").strip();
     for (ManagedVolume disk : volume.disks()) {
       UdevRules rules = new UdevRules(disk);
-      host.write(rules.path(), rules.text(hostName));
+      // The doctor compares the file's time with that of the initramfs.
+      if (!host.read(rules.path()).equals(Optional.of(rules.text(hostName)))) {
+        host.write(rules.path(), rules.text(hostName));
+      }
     }
     host.write(path, text);
     try {
@@ -159,7 +162,8 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
         "the replicas did not connect; the other node has restarted, or a firewall blocks TCP port "
             + volume.port()
             + " between "
-            + addresses,
+            + addresses
+            + "; allow the firewall service had-replication on that link",
         DrbdStatistics::isConnected);
   }
 
