@@ -20,6 +20,7 @@ import java.util.function.IntConsumer;
 public record Lvm(StorageTools tools) {
   public static final String VOLUME_TAG = "ha.volume=";
   private static final String UNUSED_TAG = "ha.unused";
+  private static final String BLANK_TAG = "ha.blank";
 
   static final Duration REMAP_TIMEOUT = Duration.ofHours(1);
   private static final long ZERO_CHUNK_BYTES = 1L << 30;
@@ -132,6 +133,24 @@ public record Lvm(StorageTools tools) {
       tools.zero(replica.path(), offset, Math.min(ZERO_CHUNK_BYTES, size - offset));
     }
     tools.run("sync", replica.path());
+  }
+
+  void markBlank(ManagedVolume.Backing replica) throws IOException, InterruptedException {
+    run(LvmDriver.addTag(name(replica), BLANK_TAG));
+  }
+
+  /**
+   * Call this before the first write. Returns true if the replica still has only zeros, and false
+   * for a step that is repeated after a crash.
+   */
+  public boolean takeBlankMark(ManagedVolume volume, ManagedVolume.Backing replica)
+      throws IOException, InterruptedException {
+    boolean blank = requireOwn(volume, replica).volumeTags().contains(BLANK_TAG);
+    if (blank) {
+      run(LvmDriver.removeTag(name(replica), BLANK_TAG));
+    }
+    flush(replica.volumeGroup());
+    return blank;
   }
 
   void protect(ManagedVolume volume, ManagedVolume.Backing replica)

@@ -30,7 +30,7 @@ public final class ReplicaSteps {
       new NodeHandlers<ReplicaSteps>(ReplicaSteps::new)
           .on(JobAction.CREATE_VOLUME_GROUP, s -> s.lvm.createVolumeGroup(s.volume, s.replica))
           .on(JobAction.CREATE_LOGICAL_VOLUME, s -> s.lvm.createLogicalVolume(s.volume, s.replica))
-          .on(JobAction.ZERO, s -> s.lvm.zero(s.volume, s.replica, s.progress))
+          .on(JobAction.ZERO, ReplicaSteps::zero)
           .on(JobAction.CREATE_METADATA, s -> s.unusedDrbd().createMetadata(s.replica))
           .on(JobAction.CONNECT, ReplicaSteps::connect)
           .on(JobAction.CHECK_ALONE, s -> new SingleReplica(s.drbd, s.replica).requireAlone())
@@ -106,6 +106,18 @@ public final class ReplicaSteps {
   private DrbdDevice unusedDrbd() throws IOException, InterruptedException {
     lvm.requireUnused(volume, replica);
     return drbd;
+  }
+
+  /** The job continues only when both replicas are zeroed, so one node's mark applies to both. */
+  private void zero() throws IOException, InterruptedException {
+    lvm.zero(volume, replica, progress);
+    if (plan.steps().stream()
+        .anyMatch(next ->
+            next.action() == JobAction.COPY_IMAGE
+                && next.volume().equals(step.volume())
+                && next.nodes().contains(replica.node()))) {
+      lvm.markBlank(replica);
+    }
   }
 
   private void connect() throws IOException, InterruptedException {

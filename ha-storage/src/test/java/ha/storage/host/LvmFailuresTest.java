@@ -59,6 +59,21 @@ final class LvmFailuresTest implements StorageHost {
     assertThat(targetsOf("lvremove")).containsExactly("failed/web", "ha/web_grow");
   }
 
+  /** Otherwise a repeated copy would skip holes in which the first attempt has left data. */
+  @Test
+  void aReplicaCountsAsBlankOnlyAfterItsMarkWasRemoved() throws Exception {
+    Lvm lvm = new Lvm(new StorageTools(this));
+    ManagedVolume web = DrbdConfigFileTest.WEB;
+    volumes =
+        "{\"vg_name\":\"ha\", \"lv_name\":\"web\", \"lv_tags\":\"ha.volume=id100,ha.unused\"}";
+    assertThat(lvm.takeBlankMark(web, web.replicas().getFirst())).isFalse();
+
+    volumes = volumes.replace("ha.unused", "ha.unused,ha.blank");
+    assertThatThrownBy(() -> lvm.takeBlankMark(web, web.replicas().getFirst()))
+        .isInstanceOf(IOException.class);
+    assertThat(targetsOf("--deltag")).containsExactly("ha/web");
+  }
+
   private List<String> targetsOf(String argument) {
     return commands.stream().filter(all -> all.contains(argument)).map(List::getLast).toList();
   }

@@ -22,6 +22,7 @@ import ha.storage.host.OpenDevices;
 import ha.storage.host.ReplicaSteps;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
+import ha.vm.image.CopyTarget;
 import ha.vm.image.ImageTools;
 import java.io.IOException;
 import java.time.Duration;
@@ -101,10 +102,12 @@ public record VmStepRunner(StorageTools tools, NodeStep run) {
           "the image cannot be used any longer, because "
               + found.obstacle().orElse("it has become larger than the volume"));
     }
+    boolean blank = new Lvm(tools).takeBlankMark(volume, volume.on(run.self()).orElseThrow());
+    CopyTarget target = new CopyTarget(volume.device(), blank);
     new ReplicaSteps(run)
         .fill(
             "the image was copied",
-            check -> image.copyAll(volume.device(), found.bytes(), version, run.progress(), check));
+            check -> image.copyAll(target, found.bytes(), version, run.progress(), check));
   }
 
   private void createFirmware(ManagedVolume volume) throws IOException, InterruptedException {

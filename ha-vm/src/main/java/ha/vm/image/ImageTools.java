@@ -219,7 +219,7 @@ public record ImageTools(StorageTools tools, DiskImage image) {
 
   /** Fails unless the image is complete, and still has this {@link #version} at the end. */
   public void copyAll(
-      String device, long bytes, String version, IntConsumer percent, StorageTask afterChunk)
+      CopyTarget target, long bytes, String version, IntConsumer percent, StorageTask afterChunk)
       throws IOException, InterruptedException {
     Optional<String> missing = missingData(NO_LIMIT);
     if (missing.isPresent()) {
@@ -227,7 +227,7 @@ public record ImageTools(StorageTools tools, DiskImage image) {
     }
     for (long offset = 0; offset < bytes; offset += CHUNK_BYTES) {
       percent.accept((int) (100 * offset / bytes));
-      copy(device, offset, Math.min(CHUNK_BYTES, bytes - offset));
+      copy(target, offset, Math.min(CHUNK_BYTES, bytes - offset));
       afterChunk.run();
     }
     if (!version().equals(version)) {
@@ -238,10 +238,10 @@ public record ImageTools(StorageTools tools, DiskImage image) {
   }
 
   /**
-   * With {@code -S 0}, holes are written as zeros, and no block is discarded. qemu-img flushes at
+   * With {@code -S0}, holes are written as zeros, and no block is discarded. qemu-img flushes at
    * its end.
    */
-  public void copy(String device, long offset, long length)
+  public void copy(CopyTarget target, long offset, long length)
       throws IOException, InterruptedException {
     tools.run(
         CHUNK_TIMEOUT,
@@ -249,8 +249,7 @@ public record ImageTools(StorageTools tools, DiskImage image) {
             "qemu-img",
             "convert",
             "-n",
-            "-S",
-            "0",
+            target.blank() ? "--target-is-zero" : "-S0",
             "-t",
             "writeback",
             "-f",
@@ -258,7 +257,7 @@ public record ImageTools(StorageTools tools, DiskImage image) {
             "-O",
             "raw",
             json(slice(source(), offset, length)),
-            json(slice(file(device), offset, length))));
+            json(slice(file(target.path()), offset, length))));
   }
 
   private Map<String, Object> file(String path) throws InterruptedException {

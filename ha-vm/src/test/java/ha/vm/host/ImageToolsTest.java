@@ -19,6 +19,7 @@ import ha.storage.host.LocalStorageHost;
 import ha.storage.host.SeedFile;
 import ha.storage.host.StorageTools;
 import ha.storage.host.StorageTools.StorageTask;
+import ha.vm.image.CopyTarget;
 import ha.vm.image.ImageTools;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -74,11 +75,31 @@ final class ImageToolsTest {
     ImageTools image = image(file, format);
     assertThat(image.inspect().obstacle()).isEmpty();
     assertThat(image.inspect().bytes()).isBetween(3L * MIB, 4L * MIB - 1);
-    image.copy(target.toString(), 0, MIB);
-    image.copy(target.toString(), MIB, 2 * MIB);
+    image.copy(new CopyTarget(target.toString(), false), 0, MIB);
+    image.copy(new CopyTarget(target.toString(), false), MIB, 2 * MIB);
 
     System.arraycopy(content, 0, old, 0, content.length);
     assertThat(Arrays.mismatch(Files.readAllBytes(target), old)).isEqualTo(-1);
+  }
+
+  @ParameterizedTest
+  @EnumSource(ImageFormat.class)
+  void writesOnlyTheDataToABlankTarget(ImageFormat format) throws Exception {
+    byte[] content = new byte[3 * MIB];
+    new Random(1).nextBytes(content);
+    Arrays.fill(content, MIB / 2, 2 * MIB, (byte) 0);
+    String raw = Files.write(directory.resolve("raw"), content).toString();
+    tools.run("qemu-img", "convert", "-f", "raw", "-O", format.driver(), raw, path("image"));
+    byte[] marks = new byte[3 * MIB];
+    Arrays.fill(marks, (byte) 7);
+    Path file = Files.write(directory.resolve("target"), marks);
+
+    CopyTarget target = new CopyTarget(file.toString(), true);
+    image(path("image"), format).copy(target, 0, MIB);
+    image(path("image"), format).copy(target, MIB, 2 * MIB);
+
+    Arrays.fill(content, MIB / 2, 2 * MIB, (byte) 7);
+    assertThat(Arrays.mismatch(Files.readAllBytes(file), content)).isEqualTo(-1);
   }
 
   @Test
@@ -164,13 +185,14 @@ final class ImageToolsTest {
             Files.copy(file, directory.resolve("twin")), FileTime.fromMillis(0));
     String target = Files.copy(file, directory.resolve("target")).toString();
     ImageTools image = image(file.toString(), ImageFormat.RAW);
-    image.copyAll(target, MIB, image.version(), _ -> {}, () -> {});
+    image.copyAll(new CopyTarget(target, false), MIB, image.version(), _ -> {}, () -> {});
     for (StorageTask change :
         List.<StorageTask>of(
             () -> Files.write(file, new byte[] {1}, StandardOpenOption.WRITE),
             () -> Files.move(twin, file, StandardCopyOption.REPLACE_EXISTING))) {
       Files.setLastModifiedTime(file, FileTime.fromMillis(0));
-      assertThatThrownBy(() -> image.copyAll(target, MIB, image.version(), _ -> {}, change))
+      assertThatThrownBy(() ->
+              image.copyAll(new CopyTarget(target, false), MIB, image.version(), _ -> {}, change))
           .hasMessageStartingWith("the image has changed while it was copied");
     }
   }

@@ -120,7 +120,8 @@ final class IncompleteImagesTest {
     String target = Files.write(directory.resolve("target"), new byte[MIB]).toString();
 
     assertThat(image.inspect(Duration.ZERO).obstacle()).isEmpty();
-    assertThatThrownBy(() -> image.copyAll(target, MIB, image.version(), _ -> {}, () -> {}))
+    assertThatThrownBy(() ->
+            image.copyAll(new CopyTarget(target, false), MIB, image.version(), _ -> {}, () -> {}))
         .hasMessageContaining("it is truncated");
     assertThat(libraryObstacle("a.vmdk")).startsWith("it is truncated");
   }

@@ -61,8 +61,8 @@ final class OvaImageTest {
 
     assertThat(image.inspect())
         .isEqualTo(new VmHost.InspectedImage(content.length, Optional.empty()));
-    image.copy(target.toString(), 0, MIB);
-    image.copy(target.toString(), MIB, 2 * MIB);
+    image.copy(new CopyTarget(target.toString(), false), 0, MIB);
+    image.copy(new CopyTarget(target.toString(), false), MIB, 2 * MIB);
 
     assertThat(Arrays.mismatch(Files.readAllBytes(target), content)).isEqualTo(-1);
   }
@@ -80,7 +80,7 @@ final class OvaImageTest {
     Path target = Files.write(directory.resolve("target"), new byte[content.length]);
 
     assertThat(image.inspect().obstacle()).isEmpty();
-    image.copy(target.toString(), 0, content.length);
+    image.copy(new CopyTarget(target.toString(), false), 0, content.length);
 
     assertThat(Arrays.mismatch(Files.readAllBytes(target), content)).isEqualTo(-1);
 
@@ -104,7 +104,8 @@ final class OvaImageTest {
     Path target = Files.write(directory.resolve("target"), new byte[content.length]);
 
     assertThat(image.inspect().obstacle().orElse("")).startsWith("it is truncated");
-    assertThatThrownBy(() -> image.copy(target.toString(), 0, content.length))
+    assertThatThrownBy(
+            () -> image.copy(new CopyTarget(target.toString(), false), 0, content.length))
         .isInstanceOf(IOException.class);
   }
 
