@@ -20,7 +20,16 @@ final class SimulatedYearTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"LOST_UPLINK", "CLOCK_AHEAD", "DAMAGED_DATA", "LARGER_DISK"})
+  @EnumSource(
+      names = {
+        "LOST_UPLINK",
+        "CLOCK_AHEAD",
+        "DAMAGED_DATA",
+        "LARGER_DISK",
+        "PATCH_DAY",
+        "RESTORE_IN_PLACE",
+        "RESTORE_AS_COPY"
+      })
   void anIncidentEndsNoProtection(Incident incident) {
     assertThat(new SimulatedYear(1).run(15, List.of(incident))).isEmpty();
   }

@@ -65,6 +65,6 @@ final class LeftAlone {
     return itself
         || blueprint.nodes().stream()
             .filter(n -> (!need.sameNode() || n.equals(startsOn)) && mayHold.test(base, n))
-            .anyMatch(n -> record.override("maintenance/" + n).isPresent());
+            .anyMatch(n -> record.maintenance(n).isPresent());
   }
 }

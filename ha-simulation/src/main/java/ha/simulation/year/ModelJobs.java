@@ -16,6 +16,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.simulation.world.Counters;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,8 +41,8 @@ final class ModelJobs {
     this.counters = counters;
   }
 
-  /** Does everything that is possible now, and moves on to the next event. */
-  void advance() {
+  /** Does everything that is possible now, and moves on to the next event or the limit. */
+  void advance(Instant limit) {
     ends.keySet().removeIf(work -> !cluster.members.contains(work.node()));
     runSteps();
     // A long step is followed by a few short ones, during which no schedule is due.
@@ -49,7 +50,7 @@ final class ModelJobs {
       JobFeatures.ALL.schedules().forEach(this::check);
       runSteps();
     }
-    cluster.now = nextEvent();
+    cluster.now = Collections.min(List.of(nextEvent(), limit));
   }
 
   private Instant nextEvent() {
@@ -94,7 +95,7 @@ final class ModelJobs {
         report(job, cluster.leader(), new StepOutcome.StepWatched());
       } else if (end == null) {
         if (report(job, node, new StepOutcome.StepReady()) == StepVerdict.PROCEED) {
-          ends.put(work, cluster.now.plus(steps.duration(job)));
+          ends.put(work, cluster.now.plus(steps.begin(job)));
         }
       } else if (job.stopsAfterStep() && job.step().orElseThrow().action().isInterruptible()) {
         ends.remove(work);

@@ -5,6 +5,7 @@ import ha.backup.BackupExpiry;
 import ha.backup.restic.ResticException;
 import ha.backup.restic.ResticException.ResticFailure;
 import ha.model.NodeName;
+import ha.model.Sha256;
 import ha.model.backup.BackupFile;
 import ha.model.backup.BackupManifest;
 import ha.model.job.BackupDetail;
@@ -13,9 +14,11 @@ import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobResult;
 import ha.model.job.PruneDetail;
+import ha.model.job.RestoreDetail;
 import ha.model.job.RestoreTestDetail;
 import ha.model.job.SnapshotFindings;
 import ha.model.volume.ManagedVolume;
+import ha.model.volume.SnapshotSpec;
 import ha.model.volume.VolumeSnapshot.SnapshotDisk;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,18 +29,19 @@ import java.util.Optional;
 /** The steps on the servers. Their durations follow from the sizes and the default rates. */
 record ModelSteps(ReferenceCluster cluster, ModelRepository repository, YearOracle oracle) {
   private static final long MIB = 1 << 20;
-  private static final long LINK_RATE = 100 * MIB;
+  static final long LINK_RATE = 100 * MIB;
 
   private static final long REPOSITORY_BYTES = 7L << 40;
 
   /** DRBD's minimum rate, which applies while the guest uses the disk. */
   private static final long VERIFY_RATE = 20 * MIB;
 
-  Duration duration(Job job) {
+  private Duration duration(Job job) {
     long bytes = job.plan().volumes().stream().mapToLong(ManagedVolume::bytes).sum();
     return Duration.ofSeconds(
         switch (job.step().orElseThrow().action()) {
-          case STORE_DISK -> bytes / LINK_RATE;
+          case STORE_DISK, CHECK_BACKUP, WRITE_BACKUP, FILL_FROM_BACKUP, WRITE_SNAPSHOT ->
+              bytes / LINK_RATE;
           case VERIFY -> bytes / VERIFY_RATE;
           case VERIFY_BACKUP -> testedBytes(job) / LINK_RATE;
           case REMOVE_DAMAGED_DATA -> REPOSITORY_BYTES / LINK_RATE;
@@ -54,6 +58,12 @@ record ModelSteps(ReferenceCluster cluster, ModelRepository repository, YearOrac
         .volume(RestoreTestDetail.of(job).orElseThrow().subject())
         .map(ManagedVolume::bytes)
         .orElse(MIB);
+  }
+
+  /** A node has the leader's permission for the current step. Returns the step's duration. */
+  Duration begin(Job job) {
+    oracle.stepBegins(job);
+    return duration(job);
   }
 
   StepOutcome finish(Job job, NodeName node) {
@@ -82,6 +92,13 @@ record ModelSteps(ReferenceCluster cluster, ModelRepository repository, YearOrac
       case VERIFY_BACKUP -> {
         requirePresent();
         requireIntact(repository.isRestorable(RestoreTestDetail.of(job).orElseThrow().backup()));
+        yield JobResult.NONE;
+      }
+      case CHECK_BACKUP, WRITE_BACKUP, FILL_FROM_BACKUP -> {
+        requirePresent();
+        String backup = job.plan().detail(RestoreDetail.class).orElseThrow().backup();
+        oracle.restoring(backup);
+        requireIntact(repository.isRestorable(backup));
         yield JobResult.NONE;
       }
       case VERIFY -> {
@@ -126,9 +143,11 @@ record ModelSteps(ReferenceCluster cluster, ModelRepository repository, YearOrac
             at,
             node,
             true,
-            Optional.empty(),
-            Optional.empty(),
-            List.of(new BackupFile("root.raw", Optional.of(0), "disk-" + job.id(), MIB, "", MIB)),
+            job.plan().snapshot().flatMap(SnapshotSpec::vm),
+            job.plan().volumes().stream().findFirst(),
+            List.of(
+                new BackupFile(
+                    "root.raw", Optional.of(0), Sha256.hex("disk-" + job.id()), MIB, "", MIB)),
             List.of());
     return JobResult.of(
         new ManifestStored(repository.store("backup-" + job.id(), manifest, cluster.now)));

@@ -15,6 +15,7 @@ import ha.jobs.JobContext;
 import ha.jobs.JobDecision;
 import ha.jobs.JobDraft;
 import ha.jobs.JobSchedule;
+import ha.jobs.LeaderStep;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -117,7 +118,7 @@ final class ReferenceCluster {
     return decision.answer();
   }
 
-  private void commit(List<LedgerEntry> entries) {
+  void commit(List<LedgerEntry> entries) {
     for (LedgerEntry entry : entries) {
       record = record.apply(record.position(), entry);
       if (entry instanceof LedgerEntry.DefinitionsApplied applied) {
@@ -134,6 +135,10 @@ final class ReferenceCluster {
 
   static NodeName peerOf(NodeName node) {
     return node.equals(ALICE) ? BOB : ALICE;
+  }
+
+  static long memoryBytes(ResourceId vm) {
+    return (vm.equals(VMS.getFirst()) ? 64L : 3L) << 30;
   }
 
   static ResourceId volumeOf(ResourceId vm) {
@@ -171,7 +176,9 @@ final class ReferenceCluster {
 
   private ResourceStatus.State state(ResourceId resource, NodeName node) {
     if (VMS.contains(resource)) {
-      return record.vm(resource).isPresent() && hostOf(resource).equals(node)
+      return record.vm(resource).isPresent()
+              && record.override(LeaderStep.stopOf(resource).key()).isEmpty()
+              && hostOf(resource).equals(node)
           ? ResourceStatus.State.STARTED
           : ResourceStatus.State.STOPPED;
     }

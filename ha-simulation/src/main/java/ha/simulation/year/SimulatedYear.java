@@ -7,13 +7,16 @@ import ha.api.job.VolumeRequest.CreateSnapshot;
 import ha.api.job.VolumeRequest.PruneBackups;
 import ha.api.job.VolumeRequest.RemoveSnapshot;
 import ha.api.job.VolumeRequest.RepairBackups;
+import ha.api.job.VolumeRequest.StorageTarget;
 import ha.backup.BackupProblems;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobState;
 import ha.model.key.Spelling;
+import ha.model.ledger.LedgerEntry;
 import ha.model.message.ProblemKind;
+import ha.model.vm.VmOperation;
 import ha.simulation.fault.Injector;
 import ha.simulation.oracle.Violation;
 import ha.simulation.time.Dice;
@@ -24,6 +27,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Runs the jobs of the {@link ReferenceCluster} with all schedules, and an incident every few days.
@@ -40,10 +44,17 @@ public final class SimulatedYear {
     ABSENT_NAS,
     DAMAGED_DATA,
     SNAPSHOT,
-    LARGER_DISK
+    LARGER_DISK,
+    ROLLBACK,
+    RESTORE_IN_PLACE,
+    RESTORE_AS_COPY
   }
 
   private static final Duration HOUR = Duration.ofHours(1);
+  private static final ResourceId COPY = new ResourceId("copy");
+
+  /** A restore in place reads 2 TiB twice. */
+  private static final Duration LONGEST_COPY = Duration.ofHours(13);
 
   private final Dice dice;
   private final Counters counters = new Counters();
@@ -88,7 +99,10 @@ public final class SimulatedYear {
         dice.chance(0.3) ? ReferenceCluster.VMS.getFirst() : dice.pick(ReferenceCluster.VMS);
     switch (incident) {
       case PATCH_DAY ->
-          ReferenceCluster.SERVERS.forEach(node -> lose(node, Duration.ofMinutes(20), HOUR));
+          ReferenceCluster.SERVERS.forEach(node -> {
+            drain(node);
+            lose(node, Duration.ofMinutes(20), HOUR);
+          });
       case SERVER_FAILURE -> lose(dice.pick(ReferenceCluster.SERVERS), hours(1, 96), hours(1, 14));
       case LOST_UPLINK -> ReferenceCluster.VMS.forEach(oracle::requireMovable);
       case CLOCK_AHEAD -> setClock(Duration.ofDays(dice.between(1, 400)));
@@ -109,6 +123,15 @@ public final class SimulatedYear {
         pass(hours(1, 24));
         request(new RemoveSnapshot(vm, "before-update"));
       }
+      case ROLLBACK -> {
+        request(new CreateSnapshot(vm, "before-update"));
+        pass(hours(1, 24));
+        destroy(
+            vm, new VolumeRequest.RollBackSnapshot(vm, "before-update", Optional.empty(), false));
+        request(new RemoveSnapshot(vm, "before-update"));
+      }
+      case RESTORE_IN_PLACE -> intactBackup(vm).ifPresent(backup -> restoreInPlace(vm, backup));
+      case RESTORE_AS_COPY -> intactBackup(vm).ifPresent(this::restoreAsCopy);
       case LARGER_DISK -> {
         long gib =
             cluster.record().volume(ReferenceCluster.volumeOf(vm)).orElseThrow().bytes() >> 30;
@@ -116,6 +139,84 @@ public final class SimulatedYear {
         oracle.disturbed();
       }
     }
+  }
+
+  /** Each migration takes the VM's lock, which a snapshot also needs. */
+  private void drain(NodeName node) {
+    for (ResourceId vm : ReferenceCluster.VMS) {
+      if (cluster.hostOf(vm).equals(node)) {
+        Instant deadline = cluster.now.plus(Duration.ofMinutes(1));
+        while (cluster.record().operation(vm).isPresent() && cluster.now.isBefore(deadline)) {
+          jobs.advance(deadline);
+        }
+        cluster
+            .record()
+            .operation(vm)
+            .ifPresent(lock -> oracle.report("S18", lock + " delays a migration"));
+        migrate(vm, node);
+      }
+    }
+  }
+
+  private void migrate(ResourceId vm, NodeName source) {
+    VmOperation lock =
+        new VmOperation.VmMigration(
+            vm, source, ReferenceCluster.peerOf(source), VmOperation.MigrationPhase.SENDING, false);
+    ModelMigration migration =
+        ModelMigration.of(
+            dice.pick(List.of("libvirt", "xen")),
+            ReferenceCluster.memoryBytes(vm),
+            dice.pick(List.of(1, 2, 3)));
+    migration
+        .abortReason()
+        .ifPresent(
+            reason -> oracle.report("S16", "the migration of " + vm + " was aborted: " + reason));
+    cluster.commit(List.of(new LedgerEntry.VmOperationChanged(cluster.clock(), lock)));
+    passDisturbed(migration.duration());
+    cluster.commit(List.of(new LedgerEntry.VmOperationEnded(cluster.clock(), lock)));
+    counters.count("migrations");
+  }
+
+  private Optional<ModelRepository.ModelBackup> intactBackup(ResourceId vm) {
+    var intact =
+        repository.of(vm.value()).stream()
+            .filter(backup -> repository.isRestorable(backup.id()))
+            .toList();
+    return intact.isEmpty() ? Optional.empty() : Optional.of(dice.pick(intact));
+  }
+
+  private void restoreInPlace(ResourceId vm, ModelRepository.ModelBackup backup) {
+    destroy(
+        vm,
+        new VolumeRequest.RestoreInPlace(vm, backup.id(), backup.manifest(), volumeId(vm), false));
+  }
+
+  private void restoreAsCopy(ModelRepository.ModelBackup backup) {
+    request(
+        new VolumeRequest.RestoreAsNew(
+            COPY,
+            backup.id(),
+            backup.manifest(),
+            StorageTarget.DEFAULT,
+            new TreeMap<>(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()),
+        LONGEST_COPY);
+    if (oracle.violations.isEmpty()) {
+      destroy(COPY, new VolumeRequest.RemoveVm(COPY, List.of(volumeId(COPY))));
+    }
+  }
+
+  private String volumeId(ResourceId vm) {
+    return cluster.record().vm(vm).orElseThrow().volumeId();
+  }
+
+  private void destroy(ResourceId vm, VolumeRequest request) {
+    oracle.mayDestroy(Optional.of(vm));
+    request(request, LONGEST_COPY);
+    oracle.mayDestroy(Optional.empty());
+    oracle.disturbed();
   }
 
   /** The owner reads the alerts every few days, and does what they say. */
@@ -169,7 +270,7 @@ public final class SimulatedYear {
       Instant deadline = cluster.now.plus(limit);
       while (cluster.record().job(id).orElseThrow().state().isActive()
           && cluster.now.isBefore(deadline)) {
-        jobs.advance();
+        jobs.advance(deadline);
       }
       Job job = cluster.record().job(id).orElseThrow();
       if (job.state() != JobState.DONE) {
@@ -191,7 +292,7 @@ public final class SimulatedYear {
   private void pass(Duration time, Runnable eachEvent) {
     Instant end = cluster.now.plus(time);
     while (cluster.now.isBefore(end) && oracle.violations.isEmpty()) {
-      jobs.advance();
+      jobs.advance(end);
       eachEvent.run();
       if (!cluster.now.isBefore(nextCheck)) {
         nextCheck = cluster.now.truncatedTo(ChronoUnit.HOURS).plus(HOUR);

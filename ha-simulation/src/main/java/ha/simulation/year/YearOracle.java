@@ -5,7 +5,9 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.backup.BackupStatus;
 import ha.model.job.Job;
+import ha.model.job.JobAction;
 import ha.model.job.JobPlan.JobKind;
+import ha.model.job.JobStep;
 import ha.simulation.oracle.Violation;
 import ha.storage.plan.VolumeJobs;
 import java.time.Duration;
@@ -14,11 +16,13 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** Checks the safety rules S15 to S19 against the true state of the repository and the replicas. */
+/** Checks the safety rules S14 to S19 against the true state of the repository and the replicas. */
 final class YearOracle {
   /** After a fault, the next regular round must have made up for it. */
   private static final Duration RECOVERY = Duration.ofDays(2);
@@ -45,6 +49,8 @@ final class YearOracle {
   private final ReferenceCluster cluster;
   private final ModelRepository repository;
   private final Map<ResourceId, Instant> verified = new HashMap<>();
+  private final Set<String> usedVolumes = new HashSet<>();
+  private Optional<ResourceId> expendable = Optional.empty();
   private Instant lastFault = ReferenceCluster.START;
   private Instant lastIntact = ReferenceCluster.START;
 
@@ -65,6 +71,38 @@ final class YearOracle {
 
   void verified(ResourceId volume) {
     verified.put(volume, cluster.now);
+  }
+
+  /** The VM whose data the owner's current command may destroy. */
+  void mayDestroy(Optional<ResourceId> vm) {
+    expendable = vm.map(ReferenceCluster::volumeOf);
+  }
+
+  void stepBegins(Job job) {
+    JobStep step = job.step().orElseThrow();
+    switch (step.action()) {
+      case PROTECT -> usedVolumes.add(job.plan().volume(step).id());
+      case ZERO,
+          CREATE_METADATA,
+          COPY_IMAGE,
+          FILL_FROM_BACKUP,
+          WRITE_BACKUP,
+          WRITE_SNAPSHOT,
+          DELETE,
+          DISCARD_LOGICAL_VOLUME -> {
+        boolean requested = !job.isAutomatic() && expendable.equals(Optional.of(step.volume()));
+        if (!requested && usedVolumes.contains(job.plan().volume(step).id())) {
+          report("S14", job.label() + " destroys the data of " + step.volume());
+        }
+      }
+      case JobAction _ -> {}
+    }
+  }
+
+  void restoring(String backup) {
+    if (!repository.has(backup)) {
+      report("S19", "a backup has expired during its restore");
+    }
   }
 
   void snapshotTaken(Job job, NodeName node) {
@@ -89,8 +127,11 @@ final class YearOracle {
         .ifPresent(job -> report("S18", job.label() + " prevents the evacuation of " + vm));
   }
 
-  /** Call this once an hour. */
+  /** Call this once an hour, unless a command of the owner is running. */
   void check() {
+    if (cluster.record().volumes().stream().anyMatch(volume -> volume.halfWritten().isPresent())) {
+      report("S19", "a job has left a volume half written");
+    }
     if (!cluster.record().overrides().isEmpty()) {
       report("S16", "a job has set " + cluster.record().overrides());
     }
@@ -98,7 +139,8 @@ final class YearOracle {
       return;
     }
     List<StatusProblem> problems = cluster.problems();
-    if (!repository.isDamaged() || !problems.isEmpty()) {
+    if (!repository.isDamaged()
+        || (cluster.coverage().damage().isPresent() && !problems.isEmpty())) {
       lastIntact = cluster.now;
     } else if (isOlder(lastIntact, MAX_HIDDEN_DAMAGE)) {
       report(
