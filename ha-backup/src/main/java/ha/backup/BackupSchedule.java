@@ -104,8 +104,7 @@ public record BackupSchedule(Definitions definitions, ClusterRecord record, Cron
             .flatMap(job -> job.plan().detail(BackupDetail.class).stream())
             .map(BackupDetail::node)
             .anyMatch(node ->
-                !record.node(node).keeps().isEmpty()
-                    || record.override("maintenance/" + node).isPresent());
+                !record.node(node).keeps().isEmpty() || record.maintenance(node).isPresent());
   }
 
   private List<Job> active(Predicate<JobPlan> which) {

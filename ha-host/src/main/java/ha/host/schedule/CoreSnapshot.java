@@ -77,7 +77,6 @@ public record CoreSnapshot(
 
   /** True if the node or the whole cluster is in maintenance mode. Needs a configuration. */
   public boolean inMaintenance(NodeName node) {
-    return record.inMaintenance(definitions.orElseThrow())
-        || record.override("maintenance/" + node).isPresent();
+    return record.inMaintenance(definitions.orElseThrow()) || record.maintenance(node).isPresent();
   }
 }

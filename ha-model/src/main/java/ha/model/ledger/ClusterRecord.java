@@ -391,6 +391,11 @@ public record ClusterRecord(
         || AttributeSet.says(definitions.clusterOptions(), OptionNames.Cluster.MAINTENANCE, "true");
   }
 
+  /** The override that puts only this node in maintenance mode. */
+  public Optional<OverrideFact> maintenance(NodeName node) {
+    return override(OperatorOverride.NodeMaintenance.key(node));
+  }
+
   public Stream<Job> activeJobs() {
     return jobs.stream().filter(job -> job.state().isActive());
   }

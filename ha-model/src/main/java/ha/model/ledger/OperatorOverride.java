@@ -40,6 +40,10 @@ public sealed interface OperatorOverride {
   record NodeMaintenance(NodeName node, Optional<Instant> expires) implements OperatorOverride {
     @Override
     public String key() {
+      return key(node);
+    }
+
+    public static String key(NodeName node) {
       return "maintenance/" + node;
     }
   }

@@ -226,7 +226,7 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
             || fact.standing() == Standing.LEFT
             || (witness && fact.standing() == Standing.LOST);
     boolean meant =
-        situation.record().override("maintenance/" + name).isPresent()
+        situation.record().maintenance(name).isPresent()
             || situation.record().override("standby/" + name).isPresent();
     if (member || alive || !(fact.isNewcomer() || (node.hasLinks() && off && !meant))) {
       return Optional.empty();

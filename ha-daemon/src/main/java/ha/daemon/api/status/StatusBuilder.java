@@ -149,7 +149,7 @@ public record StatusBuilder(ApiView situation) {
         fact.detail(),
         situation.record().override("standby/" + name).isPresent()
             || definitions.map(d -> isSaid(d, name, "standby", "on")).orElse(false),
-        (situation.record().override("maintenance/" + name).isPresent()
+        (situation.record().maintenance(name).isPresent()
                 && !DaemonAbsence.isOverdue(situation.record(), name, situation.at()))
             || definitions.map(d -> isSaid(d, name, "maintenance", "true")).orElse(false),
         situation.links().getOrDefault(name, List.of()),

@@ -150,7 +150,7 @@ public record ApiView(
 
   /** Whether the node or the cluster is in maintenance mode, which also prevents fencing. */
   public boolean isHandsOff(NodeName node, Definitions defined) {
-    return inMaintenance(defined) || record.override("maintenance/" + node).isPresent();
+    return inMaintenance(defined) || record.maintenance(node).isPresent();
   }
 
   public boolean isToBeFenced(NodeName node) {

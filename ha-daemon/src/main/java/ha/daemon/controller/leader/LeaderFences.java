@@ -15,6 +15,7 @@ import ha.model.definition.OptionNames;
 import ha.model.event.NodeEvents;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OwedPower;
 import ha.model.ledger.StaysOff;
 import ha.model.message.Described;
@@ -118,7 +119,7 @@ public final class LeaderFences {
           && !open.containsKey(node)
           && !StaysOff.byAdministrator(record, node)
           && !isHandsOff("maintenance", view, step.now())
-          && !isHandsOff("maintenance/" + node, view, step.now())) {
+          && !isHandsOff(OperatorOverride.NodeMaintenance.key(node), view, step.now())) {
         Incarnation incarnation = record.node(node).incarnation();
         start(node, incarnation, FenceMode.ON, "it was not powered on after it was fenced", step);
       }

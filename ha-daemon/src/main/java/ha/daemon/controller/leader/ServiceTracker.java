@@ -370,7 +370,7 @@ final class ServiceTracker {
       return new ServiceChange.Down(
           service, lastSign(lost.get(), record), Outage.Cause.NODE_LOST, node, lost.get().how());
     }
-    return goal.managed() && record.override("maintenance/" + node).isEmpty()
+    return goal.managed() && record.maintenance(node).isEmpty()
         ? new ServiceChange.Down(
             service, at, Outage.Cause.RESOURCE_FAILED, node, "it was found stopped")
         : new ServiceChange.Stopped(service, at);

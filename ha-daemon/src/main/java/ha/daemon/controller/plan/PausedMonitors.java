@@ -27,7 +27,7 @@ public final class PausedMonitors {
     NodeDefinition configured = definitions.nodes().get(node);
     return resources.contains(primitive)
         || record.inMaintenance(definitions)
-        || record.override("maintenance/" + node).isPresent()
+        || record.maintenance(node).isPresent()
         || (configured != null
             && AttributeSet.says(configured.attributes(), "maintenance", "true"));
   }

@@ -23,10 +23,7 @@ public final class DaemonAbsence {
   /** Whether the node should have been back by now. */
   public static boolean isOverdue(ClusterRecord record, NodeName node, Instant at) {
     return is(record.node(node))
-        && record
-            .override("maintenance/" + node)
-            .filter(order -> !order.override().isActiveAt(at))
-            .isPresent();
+        && record.maintenance(node).filter(order -> !order.override().isActiveAt(at)).isPresent();
   }
 
   /** Whether the override limits a current absence, and so must be kept after it expires. */

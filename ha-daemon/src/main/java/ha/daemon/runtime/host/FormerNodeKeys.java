@@ -58,7 +58,7 @@ public final class FormerNodeKeys {
     return state.recent()
         && !definitions.nodes().keySet().containsAll(record.nodes().keySet())
         && !record.inMaintenance(definitions)
-        && record.override("maintenance/" + self).isEmpty()
+        && record.maintenance(self).isEmpty()
         && !isOnLoopback(definitions);
   }
 
