@@ -84,6 +84,19 @@ final class AddedDeviceTest {
     }
   }
 
+  /** Both servers ask for the witness's vote, and its promise takes longer than their turns. */
+  @ParameterizedTest
+  @ValueSource(ints = {1950, 4700})
+  void aSlowWitnessStillDecidesASplit(int writeMillis) {
+    try (var pair = new ServerPair(AddedDevice.WITNESS, 1)) {
+      pair.witness().setDiskDelay(Duration.ofMillis(writeMillis));
+      pair.pass(10);
+      pair.split();
+      pair.pass(50);
+      pair.assertNeverStopped();
+    }
+  }
+
   private static Order maintenance(boolean on) {
     return new Order.MaintenanceOrder(Optional.empty(), Optional.empty(), on, Optional.empty(), "");
   }

@@ -318,9 +318,12 @@ final class Election {
         && !shunned.containsKey(node);
   }
 
-  /** Whether the sender is in the term of another leader that may still be active. */
+  /**
+   * Whether the sender is in the term of another leader that may still be active. A promise that is
+   * still being written counts, or two candidates would outbid each other at a slow disk forever.
+   */
   private boolean busy(PeerMessage.Beat beat) {
-    return beat.role() != PeerMessage.Role.FREE
+    return beat.leader().isPresent()
         && !beat.namesAsLeader(state.self, state.incarnation)
         && beat.leader().filter(leader -> isOver(leader, beat)).isEmpty();
   }

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * PROMISING  BOUND      the promise is on disk; only then is it sent
  * BOUND      OPEN       the entry that begins the term is committed
  * any        FREE       the leader is lost, has restarted, or has moved to another term
- *                       the term has not opened within six detection timeouts
+ *                       the term has not advanced for six detection timeouts
  *                       this node was the leader, and {@link LeaderTerm} dropped the term, the
  *                       lease expired, or another node leads a newer term
  *                       this node was paused, is recorded as ended, cannot be a member, or
@@ -189,6 +189,7 @@ final class TermRole {
         () -> {
           if (stage == Stage.PROMISING && term.equals(next) && candidate.equals(leader)) {
             stage = Stage.BOUND;
+            since = state.now;
             announceStage();
             kept.run();
           }
