@@ -23,6 +23,8 @@ SMALL_MIB = int(os.environ.get("LAB_BENCH_MIB", "32"))
 SIZES = (SMALL_MIB, 10 * SMALL_MIB)
 RESTIC = f"restic --repo /mnt/nas/plain --password-file {PASSWORD_FILE} --quiet"
 DAEMON = "/proc/$(systemctl show --property MainPID --value had)"
+# The jobs also compute a checksum. The script waits for it, because sha256sum shares the pipe to "cat".
+HASHED = "{{ {0} | tee >(sha256sum >&2) | {1}; }} 2>&1 | cat"
 CHUNK = 64 << 10
 # A finished job does not report the duration of its steps, so the lab finds them in the daemon's log.
 COPY_STEPS = {"STORE_DISK": "store ", "FILL_FROM_BACKUP": "copy the backup"}
@@ -92,14 +94,15 @@ def create_vm(run: Run, name: str, mib: int) -> None:
 
 
 def compare(run: Run, mib: int) -> Figures:
-    """Plain restic reads the same replica, and writes to the same DRBD device, as the jobs."""
+    """Plain restic and sha256sum read the same replica, and write to the same DRBD device, as the jobs."""
     lab, name = run.lab, f"bench{mib}"
     create_vm(run, name, mib)
     figures: Figures = {}
     figures["backup"], figures["backup copy"], reader = time_job(run, f"vm backup run {name}", "STORE_DISK")
     figures["backup peak MiB"] = peak_mib(reader)
     read = f"dd if=$(drbdadm sh-ll-dev {name}-disk/0) bs=1M count={mib} iflag=direct"
-    figures["plain backup"] = time_script(run, reader, f"{read} | {RESTIC} backup --stdin --stdin-filename {name}")
+    store = f"{RESTIC} backup --stdin --stdin-filename {name}"
+    figures["plain backup"] = time_script(run, reader, HASHED.format(read, store))
     restore = f"vm restore {name} --as {name}-copy --no-start"
     figures["restore"], figures["restore copy"], writer = time_job(run, restore, "FILL_FROM_BACKUP")
     figures["restore peak MiB"] = peak_mib(writer)
@@ -110,7 +113,8 @@ def compare(run: Run, mib: int) -> Figures:
     if primary is None:
         writer.must(f"drbdadm primary {volume}")
     write = f"dd of=$(drbdadm sh-dev {volume}/0) bs=1M iflag=fullblock conv=fsync"
-    figures["plain restore"] = time_script(run, primary or writer, f"{RESTIC} dump latest /{name} | {write}")
+    dump = f"{RESTIC} dump latest /{name}"
+    figures["plain restore"] = time_script(run, primary or writer, HASHED.format(dump, write))
     if primary is None:
         writer.must(f"drbdadm secondary {volume}")
     hactl(run, writer, "maintenance off --yes")
@@ -164,7 +168,7 @@ def report(guest: Figures, small: Figures, large: Figures) -> None:
     for name in ("backup", "restore"):
         plain = large[f"plain {name}"]
         print(
-            f"{name} of {SIZES[1]} MiB: {plain / large[f'{name} copy']:.0%} of plain restic's throughput for the copy,"
+            f"{name} of {SIZES[1]} MiB: {plain / large[f'{name} copy']:.0%} of the plain throughput for the copy,"
             f" and {plain / large[name]:.0%} for the whole job"
         )
     for name, value in guest.items():
