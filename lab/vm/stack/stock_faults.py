@@ -2,7 +2,7 @@
 
 import random
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Protocol
 
 from stack import layout, power_failure, records, vm_faults, wire_bridges
@@ -209,22 +209,33 @@ RANDOM_FAULTS: dict[str, Callable[[Run, StockMachine], object]] = {
 }
 
 
-def random_faults(run: RandomRun) -> None:
-    """Rounds of one or two random disk, link and power faults. See --seed and --minutes."""
-    vm_faults.prepare(run)
+def fault_rounds(run: RandomRun) -> Iterator[Callable[[], None]]:
+    """For each round, a function that injects one or two faults."""
     generator = random.Random(run.seed)
-    run.act(f"seed {run.seed}, {run.minutes:g} minutes")
-    deadline = time.monotonic() + 60 * run.minutes
     pending: list[str] = []
-    while time.monotonic() < deadline:
+
+    def inject() -> None:
         # Each fault opens one round before any fault opens a second one, so that short runs cover many faults.
-        pending = pending or generator.sample(list(RANDOM_FAULTS), len(RANDOM_FAULTS))
+        if not pending:
+            pending.extend(generator.sample(list(RANDOM_FAULTS), len(RANDOM_FAULTS)))
         for fault in dict.fromkeys([pending.pop(), generator.choice(list(RANDOM_FAULTS))]):
             node = run.lab.nodes[generator.choice(layout.NODES)]
             run.say(fault.format(node.name))
             RANDOM_FAULTS[fault](run, node)
             time.sleep(generator.uniform(0, 20 + 2 * DETECTION))
         run.say("the faults end")
+
+    run.act(f"seed {run.seed}, {run.minutes:g} minutes")
+    deadline = time.monotonic() + 60 * run.minutes
+    while time.monotonic() < deadline:
+        yield inject
+
+
+def random_faults(run: RandomRun) -> None:
+    """Rounds of one or two random disk, link and power faults. See --seed and --minutes."""
+    vm_faults.prepare(run)
+    for inject_faults in fault_rounds(run):
+        inject_faults()
         recover(run)
 
 

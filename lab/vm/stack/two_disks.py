@@ -101,8 +101,12 @@ def parse_records(text: str) -> Records:
 
 
 def read_records(node: Machine, path: str) -> Records:
+    return parse_records(read_record_area(node, path))
+
+
+def read_record_area(node: Machine, path: str) -> str:
     read = f"dd if={path} bs=1M skip={RECORDS_OFFSET // MIB} count={RECORDS_MIB} iflag=direct status=none"
-    return parse_records(node.must(f"set -o pipefail; {read} | tr -d '\\0'", PATIENCE))
+    return str(node.must(f"set -o pipefail; {read} | tr -d '\\0'", PATIENCE))
 
 
 def acknowledged() -> Records:

@@ -32,11 +32,11 @@ def remove(lab: Lab, volume: str) -> None:
         raise LabError(f"a node was fenced while {volume} was removed")
 
 
-def is_healthy(lab: Lab) -> bool:
+def is_healthy(lab: Lab, vm: str = VM) -> bool:
     """True if the VM writes to a volume that is in sync and has one Primary."""
-    if not writes(VM):
+    if not writes(vm):
         return False
-    state = lab.nodes[records.latest(VM).node].run(f"drbdsetup events2 --now {VOLUME}", timeout=30)[1]
+    state = lab.nodes[records.latest(vm).node].run(f"drbdsetup events2 --now {vm}-disk", timeout=30)[1]
     return bool(state.count("role:Primary") == 1 and state.count("disk:UpToDate") == 2 * state.count("minor:") > 0)
 
 

@@ -7,6 +7,12 @@
  */
 #include <stdint.h>
 
+#ifndef VM_NAME
+#define VM_NAME "web"
+#define HOST_NUMBER 50
+#endif
+#define PREFIX "rec " VM_NAME " "
+
 enum { SECTOR = 512, FIRST_SECTOR = (16 << 20) / SECTOR, MAX_RECORDS = (112 << 20) / SECTOR };
 enum { FILLER_START = 16 << 20, FILLER_END = 48 << 20, PAGE = 4096 };
 enum { PCI_ADDRESS = 0xcf8, PCI_DATA = 0xcfc, PCI_COMMAND = 4, PCI_BAR4 = 0x20, MEMORY_AND_DMA = 6 };
@@ -64,7 +70,7 @@ struct __attribute__((packed)) packet {
   };
 };
 
-enum { ARP = 0x0608, IPV4 = 0x0008, OWN_IP = 10 | 50 << 24 }; /* in network byte order */
+enum { ARP = 0x0608, IPV4 = 0x0008, OWN_IP = 10 | HOST_NUMBER << 24 }; /* in network byte order */
 static mac_address own_mac;
 static struct packet received[QUEUE_SIZE];
 
@@ -232,8 +238,8 @@ int main(void) {
   open_network();
   uint32_t boot = __builtin_ia32_rdtsc(), filler = FILLER_START;
   for (uint32_t number = last_number() + 1; number < MAX_RECORDS; number++) {
-    __builtin_memcpy(frame.record, "rec web ", 8);
-    append(append(frame.record + 8, boot, ' '), number, '\n');
+    __builtin_memcpy(frame.record, PREFIX, sizeof PREFIX - 1);
+    append(append(frame.record + sizeof PREFIX - 1, boot, ' '), number, '\n');
     for (struct queue *disk = disks; disk < disks + disk_count; disk++)
       while (!disk_request(disk, WRITE, number) || !disk_request(disk, FLUSH, 0)) continue;
     send(&frame, sizeof frame);
