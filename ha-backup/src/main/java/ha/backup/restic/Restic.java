@@ -373,7 +373,7 @@ public final class Restic {
         }
       }
       Thread.sleep(delay);
-      var _ = run(STALL_TIMEOUT, ROOT, List.of("unlock")); // This removes only stale locks.
+      var _ = new StaleLocks(this).remove();
     }
   }
 
@@ -412,7 +412,7 @@ public final class Restic {
         address(), commands.open(lines.command(arguments, directory)), _ -> {});
   }
 
-  private static <T> T json(String text, Class<T> type) throws IOException {
+  static <T> T json(String text, Class<T> type) throws IOException {
     try {
       return Json.read(text.substring(Math.max(0, text.indexOf('{'))), type);
     } catch (IllegalArgumentException e) {

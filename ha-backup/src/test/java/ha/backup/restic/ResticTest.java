@@ -238,6 +238,27 @@ final class ResticTest {
   }
 
   @Test
+  void aProgramThatHasTakenTheProcessIdOfALockGetsNoSignal() throws Exception {
+    Path proc = node.root.resolve("proc");
+    try (PipedProgram writer = node.open(restic.command("backup", "--stdin"))) {
+      writer.input().write(DATA);
+      for (ProcessHandle child : ProcessHandle.current().children().toList()) {
+        PrivateFiles.replace(proc.resolve(child.pid() + "/comm"), "qemu-system-x86\n");
+      }
+      killRestic();
+      assertThat(writer.await(TIMEOUT)).isPresent();
+    }
+    PrivateFiles.replace(
+        proc.resolve("sys/kernel/hostname"), StaleLocks.hostName(Path.of("/proc")));
+
+    assertThat(new StaleLocks(restic).remove(proc, Instant.now())).isFalse();
+    assertThat(node.arguments).doesNotContain("unlock");
+
+    assertThat(new StaleLocks(restic).remove(proc, Instant.now().plusSeconds(3600))).isTrue();
+    assertThat(node.root.resolve("repository/locks")).isEmptyDirectory();
+  }
+
+  @Test
   void aKilledProcessIsReportedWithAdvice() throws Exception {
     BackupSource source = node.source(DATA);
 

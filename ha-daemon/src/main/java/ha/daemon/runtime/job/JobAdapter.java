@@ -17,6 +17,7 @@ import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VolumeRequest;
 import ha.backup.BackupHost;
 import ha.backup.BackupQueries;
+import ha.backup.LockCleanup;
 import ha.backup.restic.ResticRepositories;
 import ha.daemon.api.LocalHandlers;
 import ha.daemon.api.config.JobFeatures;
@@ -106,6 +107,7 @@ public final class JobAdapter
         new SnapshotWatch(
             self, new SnapshotKeeper(host, self, MonoClock.SYSTEM), tasks, this::reportLost);
     new ImageWatch(self, ImageFiles.LOCAL, this::tryToStart).schedule(tasks);
+    new LockCleanup(repositories).schedule(self, tasks);
     new VolumeReconciler(
             self,
             host,
