@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.Endpoints;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.model.ResourceId;
+import ha.model.Sha256;
 import ha.model.definition.Definitions;
 import ha.model.ledger.Revision;
 import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
+import ha.model.volume.VolumeFileSystem;
 import ha.model.yaml.YamlReader;
 import ha.vm.InlineVms;
 import java.util.List;
@@ -29,22 +31,25 @@ final class DoctorSizesTest extends CommandTest {
       vms:
         vm1: {hypervisor: xen, memory: 64G, disks: {root: {size: 2048G}}, networks: {lan: {bridge: br0}}}
       """;
-  private static final ManagedVolume VOLUME =
-      new ManagedVolume(
-          new ResourceId("vm1-disk"),
-          "0123456789abcdef",
-          2L << 40,
-          2L << 40,
-          100,
-          7900,
-          Stream.of(Samples.ALICE, Samples.BOB)
-              .map(
-                  node -> new ManagedVolume.Backing(node, "10.0.9.1", "ha", "lv", Optional.empty()))
-              .toList(),
-          Optional.empty(),
-          true,
-          VerifyState.NONE,
-          Optional.empty());
+  private static final ManagedVolume VOLUME = volume("vm1-disk", 2L << 40, Optional.empty());
+
+  private static ManagedVolume volume(
+      String name, long bytes, Optional<VolumeFileSystem> fileSystem) {
+    return new ManagedVolume(
+        new ResourceId(name),
+        Sha256.hex(name).substring(0, 16),
+        bytes,
+        bytes,
+        100,
+        7900,
+        Stream.of(Samples.ALICE, Samples.BOB)
+            .map(node -> new ManagedVolume.Backing(node, "10.0.9.1", "ha", "lv", Optional.empty()))
+            .toList(),
+        fileSystem,
+        true,
+        VerifyState.NONE,
+        Optional.empty());
+  }
 
   @Test
   void aVmWithoutABackupIsAWarning() {
@@ -71,6 +76,20 @@ final class DoctorSizesTest extends CommandTest {
   }
 
   @Test
+  void aLargeBackupDelaysAFrequentOne() {
+    ManagedVolume files =
+        volume(
+            "files",
+            1L << 30,
+            Optional.of(new VolumeFileSystem(VolumeFileSystem.Type.EXT4, "/srv")));
+    assertThat(
+            doctor(
+                "backup: {repository: /mnt/nas, schedule: '0 * * * *', schedules: {vm1: '02:00'}}",
+                files))
+        .contains("scheduled backups of files are skipped");
+  }
+
+  @Test
   void aScheduleThatNeverRunsIsAWarning() {
     assertThat(doctor("backup: {repository: /mnt/nas, schedule: '0 2 30 2 *'}"))
         .contains("never runs");
@@ -86,7 +105,7 @@ final class DoctorSizesTest extends CommandTest {
     assertThat(run().hactl("doctor", "-o", "json").out()).contains("estimates", "BACKUP_ROUND");
   }
 
-  private String doctor(String backup) {
+  private String doctor(String backup, ManagedVolume... more) {
     Definitions definitions = YamlReader.definitionsIn("f", YAML).orElseThrow();
     VmRecord vm =
         InlineVms.record(
@@ -97,7 +116,11 @@ final class DoctorSizesTest extends CommandTest {
     daemon()
         .on(Endpoints.STATUS, _ -> Samples.healthy())
         .on(Endpoints.CONFIG, _ -> new Revision(12, Samples.NOW, YAML + backup + "\n", "root", ""))
-        .on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME), List.of(vm)));
+        .on(
+            Endpoints.MANAGED_VOLUMES,
+            _ ->
+                new ManagedVolumeList(
+                    Stream.concat(Stream.of(VOLUME), Stream.of(more)).toList(), List.of(vm)));
     return run().hactl("doctor").out().replaceAll("\\s+", " ");
   }
 }

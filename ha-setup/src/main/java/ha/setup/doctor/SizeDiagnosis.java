@@ -64,7 +64,7 @@ public record SizeDiagnosis(
         .filter(_ -> subjects().findAny().isPresent())
         .ifPresent(settings -> {
           unverified(settings).ifPresent(found::add);
-          overrun(settings).ifPresent(found::add);
+          overrun(settings).or(() -> skippedRuns(settings)).ifPresent(found::add);
         });
     return found;
   }
@@ -123,6 +123,37 @@ public record SizeDiagnosis(
                 Fix.advice(
                     "give large VMs a less frequent schedule under 'backup: schedules', or raise"
                         + " 'max-rate'")));
+  }
+
+  /** A server stores one backup at a time, and any two VMs can come to share a server. */
+  private Optional<DoctorFinding> skippedRuns(BackupSettings settings) {
+    List<BackupSubject> scheduled =
+        subjects().filter(subject -> settings.scheduleOf(subject).isPresent()).toList();
+    long largest =
+        managed.volumes().stream()
+            .filter(volume -> scheduled.stream().anyMatch(one -> one.source().equals(volume.id())))
+            .mapToLong(SizeDiagnosis::size)
+            .max()
+            .orElse(0);
+    Duration longest = Duration.ofSeconds(largest / backupRate(settings));
+    List<String> delayed =
+        scheduled.stream()
+            .filter(subject ->
+                settings
+                    .scheduleOf(subject)
+                    .flatMap(cron -> shortestInterval(cron, settings.zone()))
+                    .filter(interval -> interval.compareTo(longest) < 0)
+                    .isPresent())
+            .map(BackupSubject::name)
+            .toList();
+    return delayed.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            DoctorFinding.warning(
+                DoctorCode.BACKUP_ROUND_TOO_LONG,
+                "scheduled backups of %s are skipped while the same server stores a backup of %s"
+                    .formatted(Phrases.few(delayed, 5, ", "), Sizes.rounded(largest)),
+                Fix.advice("choose a less frequent schedule, or raise 'max-rate'")));
   }
 
   private Optional<Duration> shortestInterval(String cron, String zone) {
