@@ -12,6 +12,10 @@ import java.util.stream.Stream;
 
 /** Derives all conflicts between jobs from what their types read and change. */
 public record JobLocks(JobTypes types, List<Job> jobs) {
+  public JobLocks {
+    jobs = jobs.stream().filter(job -> job.state().isActive()).toList();
+  }
+
   enum Access {
     READ,
     CHANGE

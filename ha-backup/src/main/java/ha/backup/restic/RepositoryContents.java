@@ -32,9 +32,10 @@ public final class RepositoryContents {
   private record ResticSnapshot(
       String id, Optional<String> original, Optional<String> tree, List<String> tags) {
     List<String> values(String key) {
+      String prefix = key + "=";
       return tags.stream()
-          .filter(tag -> tag.startsWith(key + "="))
-          .map(tag -> tag.substring(key.length() + 1))
+          .filter(tag -> tag.startsWith(prefix))
+          .map(tag -> tag.substring(prefix.length()))
           .toList();
     }
 
@@ -46,6 +47,9 @@ public final class RepositoryContents {
   private final List<ResticSnapshot> snapshots;
   private final Map<String, String> currentIds = new HashMap<>();
   private final boolean complete;
+
+  /** The data snapshots that a manifest lists. */
+  private final Set<String> listed = new HashSet<>();
 
   /** {@code json} is the output of {@code restic snapshots --json}. */
   public RepositoryContents(String json, boolean complete) throws IOException {
@@ -59,6 +63,7 @@ public final class RepositoryContents {
     this.complete = complete;
     snapshots.forEach(one -> one.original().ifPresent(old -> currentIds.put(old, one.id())));
     snapshots.forEach(one -> currentIds.put(one.id(), one.id()));
+    snapshots.forEach(one -> one.values(FILE).forEach(id -> listed.add(currentId(id))));
   }
 
   static List<String> dataTags(BackupSubject subject) {
@@ -146,11 +151,9 @@ public final class RepositoryContents {
 
   /** The subject's data snapshots that no manifest lists. Interrupted backups leave them. */
   public List<String> leftovers(BackupSubject subject) {
-    Set<String> listed = new HashSet<>();
-    snapshots.forEach(one -> one.values(FILE).forEach(id -> listed.add(currentId(id))));
     List<String> tags = dataTags(subject);
     return snapshots.stream()
-        .filter(one -> one.tags().containsAll(tags) && !listed.contains(one.id()))
+        .filter(one -> !listed.contains(one.id()) && one.tags().containsAll(tags))
         .map(ResticSnapshot::id)
         .toList();
   }
