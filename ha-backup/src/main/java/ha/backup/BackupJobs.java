@@ -16,7 +16,6 @@ import ha.jobs.LockScope;
 import ha.model.Formats;
 import ha.model.job.BackupDetail;
 import ha.model.job.JobAction;
-import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.PruneDetail;
 import ha.storage.plan.VolumeJobs;
@@ -24,6 +23,7 @@ import ha.vm.snapshot.SnapshotRecords;
 import ha.vm.snapshot.SnapshotRunner;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The job types that store and delete backups. */
 public final class BackupJobs {
@@ -101,9 +101,10 @@ public final class BackupJobs {
 
   /** The job for which a prune has waited may have found damage. */
   private static boolean mayBegin(LeaderStep step) throws Refusal {
-    JobPlan plan = step.job().plan();
-    if (plan.detail(PruneDetail.class).filter(prune -> prune.remove().isEmpty()).isPresent()) {
-      BackupPlanner.requireExpiryAllowed(step.context());
+    Optional<PruneDetail> expiry =
+        step.job().plan().detail(PruneDetail.class).filter(prune -> prune.remove().isEmpty());
+    if (expiry.isPresent()) {
+      BackupPlanner.requireExpiryAllowed(step.context(), expiry.get().automatic());
     }
     return true;
   }

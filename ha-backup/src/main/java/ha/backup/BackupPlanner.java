@@ -41,6 +41,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Plans the jobs that store and delete backups. */
@@ -157,11 +158,16 @@ public record BackupPlanner(JobContext context, Preflight preflight, JobDraft dr
             new BackupDetail(cluster, subject, settings, Optional.of(snapshot.spec()), unchecked));
   }
 
-  /** Any backup may be the last one that can be restored (S19). */
-  static void requireExpiryAllowed(JobContext context) throws Refusal {
-    RepositoryDamage damage =
-        new BackupCoverage(context.definitions(), context.record()).damage().orElse(null);
-    if (damage != null && !damage.isReadyForPrune()) {
+  /**
+   * Any backup may be the last one that can be restored (S19). A person may end a repair whose
+   * remaining backups fail, as they do if the repository is full.
+   */
+  static void requireExpiryAllowed(JobContext context, boolean automatic) throws Refusal {
+    BackupCoverage coverage = new BackupCoverage(context.definitions(), context.record());
+    RepositoryDamage damage = coverage.damage().orElse(null);
+    Predicate<BackupSubject> awaited =
+        subject -> automatic || coverage.status(subject).flatMap(BackupStatus::failure).isEmpty();
+    if (damage != null && !damage.awaiting(awaited).isReadyForPrune()) {
       throw new Refusal(
           ApiError.Kind.REFUSED,
           BackupError.BACKUP_REPAIR_NEEDED,
@@ -174,13 +180,14 @@ public record BackupPlanner(JobContext context, Preflight preflight, JobDraft dr
     BackupSettings settings = settings();
     boolean expires = request.remove().isEmpty();
     if (expires) {
-      requireExpiryAllowed(context);
+      requireExpiryAllowed(context, request.automatic());
     }
     List<NodeName> node = repositoryNode();
     PlanBuilder steps = queued().undoneBy(List.of());
     boolean endsRepair = expires && coverage().damage().isPresent();
     Optional<Integer> part = nextPart(settings).filter(_ -> request.automatic() && !endsRepair);
     if (endsRepair) {
+      draft.warnings.add("This ends the repair, and deletes the backups that still lack data.");
       steps.on(node, JobAction.DELETE_BROKEN_BACKUPS);
     }
     part.ifPresent(_ -> steps.on(node, JobAction.READ_REPOSITORY));

@@ -74,7 +74,7 @@ public record BackupSchedule(Definitions definitions, ClusterRecord record, Cron
     Function<BackupStatus, Instant> next =
         status ->
             pending.contains(status.subject())
-                ? status.nextRetry()
+                ? nextAfterRepair(status)
                 : status.nextAttempt(settings, times).orElse(Instant.MAX);
     statuses.stream()
         .filter(status -> !endsRound || status.unprunedSince().isEmpty())
@@ -105,6 +105,16 @@ public record BackupSchedule(Definitions definitions, ClusterRecord record, Cron
             .map(BackupDetail::node)
             .anyMatch(node ->
                 !record.node(node).keeps().isEmpty() || record.maintenance(node).isPresent());
+  }
+
+  /** The damage may have caused the failures before the repair, so they delay nothing. */
+  private Instant nextAfterRepair(BackupStatus status) {
+    Instant failed = status.failure().map(BackupStatus.BackupFailure::at).orElse(Instant.MIN);
+    return record.jobs().stream()
+            .anyMatch(
+                job -> job.plan().kind() == JobKind.REPAIR_BACKUPS && job.changed().isAfter(failed))
+        ? status.since()
+        : status.nextRetry();
   }
 
   private List<Job> active(Predicate<JobPlan> which) {

@@ -1,17 +1,13 @@
 package ha.backup.restic;
 
 import ha.backup.restic.ResticException.ResticFailure;
-import ha.model.Phrases;
-import ha.model.backup.RepositoryAddress.RepositoryType;
 import ha.model.backup.StoredBackup;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -27,6 +23,13 @@ public record RepositoryCheck(Restic restic) {
   private static final Pattern DAMAGED_PACK =
       Pattern.compile(
           "(?m)(?:Pack ID does not match, want|^pack(?= \\w+ contains)) ([0-9a-f]{8,64})\\b");
+
+  /** A file for which restic has given up its retries, in versions 0.14 and 0.18. */
+  private static final Pattern UNREADABLE_PACK =
+      Pattern.compile("(?m)^(?:pack |Load\\(<data/)([0-9a-f]{8,64})(?:>[^)]*\\))? failed");
+
+  private static final Pattern DAMAGED_SNAPSHOT =
+      Pattern.compile("<snapshot/([0-9a-f]{8,64})>\\)?: invalid data");
 
   /** Only data that the index lacks counts. Any other error may be temporary. */
   private static final Pattern BROKEN_TREE =
@@ -56,19 +59,41 @@ public record RepositoryCheck(Restic restic) {
             errors);
   }
 
-  /** The IDs in the errors of a check that match the pattern, which can span two lines. */
-  private Set<String> find(Pattern pattern, String... options)
-      throws IOException, InterruptedException {
-    Set<String> ids = new ConcurrentSkipListSet<>();
+  /** The IDs in the errors of a check. */
+  private record FoundIds(
+      Set<String> damagedPacks,
+      Set<String> unreadablePacks,
+      Set<String> snapshots,
+      Set<String> trees) {
+    FoundIds() {
+      this(
+          new ConcurrentSkipListSet<>(),
+          new ConcurrentSkipListSet<>(),
+          new ConcurrentSkipListSet<>(),
+          new ConcurrentSkipListSet<>());
+    }
+
+    /** An error can span two lines. */
+    void addFrom(String lines) {
+      Map.of(
+              DAMAGED_PACK,
+              damagedPacks,
+              UNREADABLE_PACK,
+              unreadablePacks,
+              DAMAGED_SNAPSHOT,
+              snapshots,
+              BROKEN_TREE,
+              trees)
+          .forEach((pattern, ids) ->
+              pattern.matcher(lines).results().forEach(id -> ids.add(id.group(1))));
+    }
+  }
+
+  private FoundIds find(String... options) throws IOException, InterruptedException {
+    FoundIds ids = new FoundIds();
     AtomicReference<String> previous = new AtomicReference<>("");
     try {
-      check(
-          line ->
-              pattern
-                  .matcher(previous.getAndSet(line) + "\n" + line)
-                  .results()
-                  .forEach(found -> ids.add(found.group(1))),
-          options);
+      check(line -> ids.addFrom(previous.getAndSet(line) + "\n" + line), options);
     } catch (ResticException e) {
       // The IDs would include the files that were only unreachable.
       if (e.failure() != ResticFailure.DAMAGED) {
@@ -84,44 +109,32 @@ public record RepositoryCheck(Restic restic) {
     List<String> rebuildIndex =
         old ? List.of("rebuild-index", "--quiet") : List.of("repair", "index", "--quiet");
     restic.change(rebuildIndex);
-    Set<String> packs = find(DAMAGED_PACK, "--read-data");
-    if (packs.isEmpty()) {
-      return;
-    }
+    FoundIds found = find("--read-data");
+    DamagedFiles files = new DamagedFiles(restic.address());
+    files.setAside("snapshots", found.snapshots());
+    Set<String> lost = new TreeSet<>(found.unreadablePacks());
+    files.setAsideUnreadablePacks(lost);
     if (old) {
-      setAside(packs);
+      files.setAside("data", found.damagedPacks());
+      lost.addAll(found.damagedPacks());
+    }
+    if (!lost.isEmpty()) {
       restic.change(rebuildIndex);
-    } else {
-      // This keeps the intact data of each file.
+    }
+    List<String> partlyIntact =
+        found.damagedPacks().stream()
+            .filter(id -> lost.stream().noneMatch(id::startsWith))
+            .toList();
+    if (!partlyIntact.isEmpty()) {
       restic.change(
-          Stream.concat(Stream.of("repair", "packs", "--quiet"), packs.stream()).toList());
-    }
-  }
-
-  private void setAside(Set<String> packs) throws IOException {
-    if (restic.address().type() != RepositoryType.DIRECTORY) {
-      throw new IOException(
-          "this version of restic cannot remove damaged files from a remote repository; install"
-              + " version 0.17 or later,"
-              + " or move the files whose names start with %s out of its directory 'data', and repeat the command"
-                  .formatted(Phrases.any(List.copyOf(packs))));
-    }
-    Path root = Path.of(restic.address().text());
-    Path aside = Files.createDirectories(root.resolve("damaged"));
-    for (String id : packs) {
-      try (DirectoryStream<Path> files =
-          Files.newDirectoryStream(root.resolve("data").resolve(id.substring(0, 2)), id + "*")) {
-        for (Path file : files) {
-          Files.move(file, aside.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-        }
-      }
+          Stream.concat(Stream.of("repair", "packs", "--quiet"), partlyIntact.stream()).toList());
     }
   }
 
   /** restic prunes nothing while a snapshot lacks data. Returns the deleted backups. */
   public List<StoredBackup> forgetBrokenBackups() throws IOException, InterruptedException {
     RepositoryContents contents = restic.contents(Restic.STALL_TIMEOUT);
-    List<String> broken = contents.withTrees(find(BROKEN_TREE));
+    List<String> broken = contents.withTrees(find().trees());
     restic.forget(broken);
     return contents.backups().stream().filter(backup -> broken.contains(backup.id())).toList();
   }

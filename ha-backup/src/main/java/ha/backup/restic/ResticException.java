@@ -15,6 +15,13 @@ public final class ResticException extends IOException implements CodedException
   private static final int MAX_DETAIL = 400;
   private static final int EXIT_SIGKILL = 137;
 
+  /**
+   * A bad sector, or a wrong checksum in ZFS or Btrfs. If the server were unreachable, restic's
+   * retries would also fail to open the file.
+   */
+  private static final Pattern UNREADABLE_FILE =
+      Pattern.compile("read \\S+/data/\\w\\w/\\w{64}: input/output error");
+
   /** The causes, with the messages by which restic, ssh and the S3 client report them. */
   public enum ResticFailure {
     NOT_INSTALLED("^setsid: .*restic"),
@@ -36,8 +43,9 @@ public final class ResticException extends IOException implements CodedException
     NO_CREDENTIALS(""),
     /** A file of the repository is missing, or the data has the wrong size or checksum. */
     DAMAGED(
-        "pack \\w+: (does not exist|unexpected file size)|not found in (index|repository)"
-            + "|ciphertext verification failed|invalid data returned|repository contains errors"),
+        "pack \\w+: (does not exist|unexpected file size)|not found in (index|repository)|packs"
+            + " from index missing|ciphertext verification failed|invalid data returned|repository"
+            + " contains errors"),
     OTHER("");
 
     private final String signs;
@@ -98,6 +106,11 @@ public final class ResticException extends IOException implements CodedException
       RepositoryAddress repository, String errors, ResticFailure otherwise, String ending) {
     List<String> lines = errors.lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
     boolean locking = errors.contains("unable to create lock") || errors.contains("Save(<lock/");
+    List<String> ioErrors = ResticFailure.UNREACHABLE.matching(lines).toList();
+    if (!ioErrors.isEmpty() && ioErrors.stream().allMatch(UNREADABLE_FILE.asPredicate())) {
+      return new ResticException(
+          ResticFailure.DAMAGED, text(ResticFailure.DAMAGED, repository, ioErrors.getLast()));
+    }
     for (ResticFailure failure : ResticFailure.values()) {
       List<String> found = failure.matching(lines).toList();
       if (!found.isEmpty()) {

@@ -149,7 +149,10 @@ final class ResticProcess implements AutoCloseable {
         listener.accept(line);
         synchronized (errors) {
           errors.append(line).append('\n');
-          errors.delete(0, Math.max(0, errors.length() - MAX_ERROR_CHARACTERS));
+          if (errors.length() > MAX_ERROR_CHARACTERS) {
+            // Half a line could be mistaken for another error.
+            errors.delete(0, errors.indexOf("\n", errors.length() - MAX_ERROR_CHARACTERS) + 1);
+          }
         }
         // restic would retry each write for up to 15 minutes.
         if (!unwritable && isPermanentWriteError(line)) {

@@ -19,6 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -65,6 +66,53 @@ final class DamagedRepositoryTest {
     new RepositoryCheck(restic).removeDamagedData();
     StoredBackup repaired = backUp(restic, WEB, node.source(DATA), AT.plusSeconds(2));
     assertThat(restore(restic, repaired, 0)).isEqualTo(DATA);
+  }
+
+  @Test
+  void aRepairRemovesADamagedSnapshotFile() throws Exception {
+    backUp(restic, WEB, node.source(DATA), AT);
+    Path manifest = largestFile("snapshots");
+    StoredBackup intact = backUp(restic, WEB, node.source(DATA), AT.plusSeconds(1));
+    byte[] zeros = new byte[(int) Files.size(manifest)];
+    Files.delete(manifest);
+    Files.write(manifest, zeros);
+
+    new RepositoryCheck(restic).removeDamagedData();
+
+    new RepositoryCheck(restic).checkStructure();
+    assertThat(restic.contents(TIMEOUT).backups()).containsExactly(intact);
+  }
+
+  /** The output is that of restic 0.14. */
+  @Test
+  void aFileThatOpensButCannotBeReadIsDamage() {
+    String id = "6c".repeat(32);
+    String read =
+        "pack %s failed to download: StreamPack: ReadFull: read /nas/data/6c/%1$s: input/output error\n"
+            .formatted(id);
+    assertThat(classify(read)).isEqualTo(ResticFailure.DAMAGED);
+    assertThat(classify(read + read.replace("ReadFull: read", "open")))
+        .isEqualTo(ResticFailure.UNREACHABLE);
+  }
+
+  private ResticFailure classify(String errors) {
+    return ResticException.of(
+            restic.address(), errors + "Fatal: repository contains errors", ResticFailure.OTHER, "")
+        .failure();
+  }
+
+  @Test
+  void onlyAFileThatIsStillUnreadableIsSetAside() throws Exception {
+    backUp(restic, WEB, node.source(DATA), AT);
+    Path pack = largestFile("data");
+    Set<String> id = Set.of(pack.getFileName().toString().substring(0, 10));
+    new DamagedFiles(restic.address()).setAsideUnreadablePacks(id);
+    assertThat(pack).exists();
+
+    Files.delete(pack);
+    Files.createDirectory(pack); // It opens, but each read fails.
+    new DamagedFiles(restic.address()).setAsideUnreadablePacks(id);
+    assertThat(pack).doesNotExist();
   }
 
   /** restic reports every tree that it cannot read, whatever the cause. */

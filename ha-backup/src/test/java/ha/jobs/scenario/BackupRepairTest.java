@@ -4,6 +4,7 @@ import static ha.backup.restic.TestRepository.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.RepairBackups;
 import ha.api.job.VolumeRequest.RunBackup;
 import ha.api.job.VolumeRequest.TestRestore;
@@ -20,7 +21,6 @@ import ha.model.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -137,9 +137,23 @@ final class BackupRepairTest extends BackupJobFixture {
     leader.cancel(false);
     finish(leader.job());
     run(new RepairBackups());
-    leader.now = leader.now.plus(Duration.ofHours(1));
 
     assertThat(due()).contains(new RunBackup(SubjectKind.VOLUME, "files", true));
+  }
+
+  @Test
+  void onlyAPersonEndsARepairWhoseBackupsFail() throws Exception {
+    configure("schedule: never");
+    run(RUN);
+    run(new RepairBackups());
+    var manual = new VolumeRequest.PruneBackups(Optional.empty(), false);
+    assertThatThrownBy(() -> submit(manual)).hasMessageContaining("no backup expires");
+    freeBytes = 0;
+    submit(new RunBackup(SubjectKind.VOLUME, "files", true));
+
+    assertThatThrownBy(() -> submit(PRUNE)).hasMessageContaining("no backup expires");
+    assertThat(run(manual).cause()).isEmpty();
+    assertThat(problems()).containsExactly("last-backup-failed");
   }
 
   private List<Path> packs() throws IOException {

@@ -227,6 +227,9 @@ public final class SimulatedYear {
     }
     if (hasProblem(BackupProblems.BackupInFuture.class)) {
       for (String id : cluster.coverage().repository().orElseThrow().misdated()) {
+        if (cluster.coverage().damage().isPresent()) {
+          return; // The manual says not to delete backups before the repair.
+        }
         request(new PruneBackups(Optional.of(id), false), Duration.ofDays(1));
         oracle.disturbed();
       }

@@ -179,7 +179,7 @@ record VmBackupCommands(Context context) {
           .runConfirmed(
               new RepairBackups(),
               "Repair the repository?",
-              "The whole repository is read, and no backup runs meanwhile.",
+              "The whole repository is read, and backups and restores wait meanwhile.",
               "Backups that still lack data after the repair are deleted, together with their"
                   + " intact disks.");
     }
