@@ -83,8 +83,8 @@ def list_backups(run: Run, node: Machine) -> list[str]:
 
 
 def list_snapshots(node: Machine) -> list[str]:
-    """The logical volumes that are snapshots, in the order of the disks."""
-    output = node.must("lvs --noheadings --options lv_path --sort origin --select 'origin!=\"\"' 2>/dev/null")
+    """The logical volumes that are complete or half-created snapshots, in the order of the disks."""
+    output = node.must("lvs --noheadings --options lv_path --sort origin --select 'lv_name=~_hasnap_' 2>/dev/null")
     return list(output.split())
 
 

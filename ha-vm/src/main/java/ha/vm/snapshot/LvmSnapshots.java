@@ -41,6 +41,12 @@ record LvmSnapshots(StorageTools tools) {
       return tag(ID_TAG).filter(_ -> !row.origin().isEmpty());
     }
 
+    /** Also present for the ordinary logical volume that an interrupted lvcreate has left. */
+    Optional<String> deletableId() {
+      return snapshotId()
+          .or(() -> tag(ID_TAG).filter(id -> row.name().endsWith(SnapshotSpec.INFIX + id)));
+    }
+
     boolean isSnapshotOf(ManagedVolume volume) {
       return tag(VOLUME_TAG).equals(Optional.of(volume.id()));
     }
@@ -179,13 +185,17 @@ record LvmSnapshots(StorageTools tools) {
 
   void delete(String id) throws IOException, InterruptedException {
     for (ListedVolume listed : list()) {
-      if (listed.snapshotId().equals(Optional.of(id))) {
+      if (listed.deletableId().equals(Optional.of(id))) {
         delete(listed);
       }
     }
   }
 
   void delete(ListedVolume snapshot) throws IOException, InterruptedException {
+    if (snapshot.row().origin().isEmpty()) {
+      lvm().remove(snapshot.row());
+      return;
+    }
     change(snapshot.origin(), LvmDriver.remove(snapshot.row().name()));
     lvm().flush(snapshot.row().group());
   }

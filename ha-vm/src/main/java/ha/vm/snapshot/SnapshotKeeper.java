@@ -116,7 +116,7 @@ public final class SnapshotKeeper {
   /** The snapshots of an unknown volume may belong to an earlier cluster. */
   private boolean isForgotten(ListedVolume listed, ClusterRecord record) {
     return record.volumes().stream().anyMatch(listed::isSnapshotOf)
-        && listed.snapshotId().filter(id -> !wanted(record, self).contains(id)).isPresent();
+        && listed.deletableId().filter(id -> !wanted(record, self).contains(id)).isPresent();
   }
 
   /** If the origin is missing too, the disk may only be unplugged. */

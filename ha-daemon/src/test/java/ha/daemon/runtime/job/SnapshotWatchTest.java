@@ -115,6 +115,21 @@ class SnapshotWatchTest {
     assertThat(files).isEmpty();
   }
 
+  /** lvcreate first makes an ordinary logical volume, and then turns it into a snapshot. */
+  @Test
+  void deletesWhatAnInterruptedCreationHasLeft() {
+    rows = FORGOTTEN.replace("\"web\"", "\"\"").replace("sri-a-s---", "-wi-a-----");
+    tick(true);
+    assertThat(commands).contains("lvremove");
+  }
+
+  @Test
+  void keepsAnOrdinaryVolumeThatHasOnlyTheTagsOfASnapshot() {
+    rows = FORGOTTEN.replace("\"web\"", "\"\"").replace("web_hasnap_1", "web");
+    tick(true);
+    assertThat(commands).contains("lvs").doesNotContain("lvremove");
+  }
+
   private void tick(boolean mayDelete) {
     daemon.tasks.publish(VirtualTasks.leader(DEFINITIONS, RECORD, mayDelete, false));
     daemon.pass(Duration.ofMinutes(1));
