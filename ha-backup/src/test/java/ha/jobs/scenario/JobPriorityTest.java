@@ -159,4 +159,21 @@ final class JobPriorityTest {
     }
     return current(job);
   }
+
+  /** A command that follows the job must still be able to read its result. */
+  @Test
+  void aLongJobIsKeptAfterItsEndAlthoughManyJobsHaveOvertakenIt() throws Refusal {
+    Job verification = start(PERSON, VERIFY);
+    for (int i = 0; i < 32; i++) {
+      Job backup = start(SCHEDULE, BACK_UP);
+      leader.cancel(false);
+      finish(backup);
+    }
+    leader.now = leader.now.plus(Duration.ofHours(1));
+    finish(verification);
+
+    start(SCHEDULE, BACK_UP);
+
+    assertThat(leader.record.job(verification.id())).isPresent();
+  }
 }

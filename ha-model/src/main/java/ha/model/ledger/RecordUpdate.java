@@ -17,6 +17,7 @@ import ha.model.snapshot.Standing;
 import ha.model.vm.LibraryImage;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +33,9 @@ import java.util.stream.Stream;
 final class RecordUpdate {
   private static final int FENCES_KEPT = 200;
   private static final int FINISHED_JOBS_KEPT = 30;
+
+  /** A long job is the oldest one when it ends, and a command still has to read its result. */
+  private static final Duration RESULT_KEPT = Duration.ofMinutes(10);
 
   /** The total length limit of all revisions. Memory is small, and a snapshot is one message. */
   private static final long REVISIONS_LENGTH = 2L << 20;
@@ -101,7 +105,7 @@ final class RecordUpdate {
       case LedgerEntry.OverrideLifted e ->
           overrides = without(overrides, o -> e.lifts(o.override()));
       case LedgerEntry.DetectionReviewed e -> experience = Optional.of(e.experience());
-      case LedgerEntry.JobChanged e -> jobChanged(e.job());
+      case LedgerEntry.JobChanged e -> jobChanged(e.job(), e.at());
       case LedgerEntry.VolumeChanged e -> volumeChanged(e);
       case LedgerEntry.VmChanged e -> vmChanged(e);
       case LedgerEntry.ImageChanged e -> images = e.applyTo(images);
@@ -158,7 +162,7 @@ final class RecordUpdate {
             : former.repository());
   }
 
-  private void jobChanged(Job job) {
+  private void jobChanged(Job job, Instant at) {
     List<Job> all = new ArrayList<>(replaced(jobs, other -> other.id() == job.id(), job));
     all.sort(Comparator.comparingLong(Job::id));
     List<Job> finished =
@@ -174,7 +178,12 @@ final class RecordUpdate {
                           later.id() > old.id()
                               && later.plan().detail().isEmpty()
                               && later.plan().vmName().equals(old.plan().vmName())))
-          .findFirst()
+          // The next ID follows the last one.
+          .filter(old -> old.id() != all.getLast().id())
+          .min(
+              Comparator.comparing((Job old) ->
+                      Duration.between(old.changed(), at).abs().compareTo(RESULT_KEPT) < 0)
+                  .thenComparingLong(Job::id))
           .ifPresent(all::remove);
     }
     jobs = all;
