@@ -106,6 +106,7 @@ public final class SimulatedDaemon {
   void begin() {
     machine.note("daemon starts as life " + life);
     world.counters().count("daemon starts");
+    fences.build(definitions); // The first event can already request a check.
     world.observer().born(this);
     if (machine.runDirectory().wroteAlone) {
       deliver(new CoreEvent.ForAgreement(new AgreementEvent.WrittenAloneIsCurrent()));

@@ -57,9 +57,13 @@ final class SimulatedFencing {
 
   /** Builds the devices again, as the daemon does for each new configuration. */
   void use(Definitions definitions) {
+    build(definitions);
+    checks.soon();
+  }
+
+  void build(Definitions definitions) {
     Duration lease = ActiveTimeouts.longestLease(definitions);
     definitions.fenceDevices().forEach((id, d) -> devices.put(id, new SimulatedDevice(d, lease)));
-    checks.soon();
   }
 
   void know(CoreEffect.WatchdogsChanged known) {
