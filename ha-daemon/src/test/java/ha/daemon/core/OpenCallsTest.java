@@ -10,6 +10,7 @@ import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.Term;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,11 @@ final class OpenCallsTest {
 
   private void forwardAndLoseTheLeader(Endpoint<?, ?> endpoint) {
     calls.tick(START, out);
-    calls.forward(LEADER, true, 1, ApiCall.to(endpoint, "", "root@bob"), START, out);
+    calls.forward(
+        new CoreEffect.ForwardCall(LEADER, 1, ApiCall.to(endpoint, "", "root@bob"), Term.NONE),
+        true,
+        START,
+        out);
     out.clear();
     calls.leaderChanged(Optional.empty(), out);
   }
