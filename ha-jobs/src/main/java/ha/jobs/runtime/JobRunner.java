@@ -8,10 +8,13 @@ import ha.host.schedule.TaskScheduler.Urgency;
 import ha.jobs.JobTypes;
 import ha.jobs.JobWorker;
 import ha.jobs.JobWorker.WorkerEffect;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -20,12 +23,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class JobRunner {
   private static final Duration POLL = Duration.ofMillis(250);
 
+  /** Keeps a step that has given way out of the gaps between the operations of one failover. */
+  private static final Duration PAUSE = Duration.ofSeconds(5);
+
   private final NodeName self;
   private final JobTypes types;
   private final DaemonTasks tasks;
   private final JobEnvironment environment;
   private final JobWorker worker;
   private final PeriodicTask owner;
+  private final Map<Job.StepId, MonoTime> pausedUntil = new HashMap<>();
   private final Queue<Runnable> changes = new ConcurrentLinkedQueue<>();
 
   public JobRunner(NodeName self, JobTypes types, DaemonTasks tasks, JobEnvironment environment) {
@@ -48,6 +55,11 @@ public final class JobRunner {
 
     List<Job> jobs = after.record().jobs();
     if (jobs.equals(before.record().jobs())) {
+      // A step may have to give way to an operation, which can be over before the next poll.
+      if (!after.operations().equals(before.operations())
+          && after.record().activeJobs().findAny().isPresent()) {
+        owner.runSoon();
+      }
       return;
     }
     if (jobs.stream().anyMatch(job -> job.state().isActive())) {
@@ -67,9 +79,19 @@ public final class JobRunner {
     do {
       Optional.ofNullable(changes.poll()).ifPresent(Runnable::run);
       CoreSnapshot state = tasks.latest();
-      List<Job> jobs = types.runnableOn(self, state.record(), state.operations());
-      worker.poll(jobs, state.leading(), tasks.now()).forEach(this::carryOut);
+      worker.poll(runnable(state), state.leading(), tasks.now()).forEach(this::carryOut);
     } while (!changes.isEmpty() && !Thread.currentThread().isInterrupted());
+  }
+
+  private List<Job> runnable(CoreSnapshot state) {
+    List<Job> jobs = types.runnableOn(self, state.record(), state.operations());
+    pausedUntil.values().removeIf(end -> end.before(tasks.now()));
+    state
+        .record()
+        .activeJobs()
+        .filter(job -> !jobs.contains(job))
+        .forEach(job -> pausedUntil.put(job.stepId(), tasks.now().plus(PAUSE)));
+    return jobs.stream().filter(job -> !pausedUntil.containsKey(job.stepId())).toList();
   }
 
   private void carryOut(WorkerEffect effect) {
