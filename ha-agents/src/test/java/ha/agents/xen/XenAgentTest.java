@@ -27,6 +27,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -289,7 +291,7 @@ class XenAgentTest extends AgentContract {
         (command, deadline) -> {
           if (command.arguments().contains("migrate")) {
             minutes.set(9);
-            Thread.sleep(Duration.ofMinutes(1));
+            var _ = new CountDownLatch(1).await(1, TimeUnit.MINUTES);
           }
           return xen.run(command, deadline);
         };
