@@ -166,7 +166,13 @@ public record BackupPlanner(JobContext context, Preflight preflight, JobDraft dr
     BackupCoverage coverage = new BackupCoverage(context.definitions(), context.record());
     RepositoryDamage damage = coverage.damage().orElse(null);
     Predicate<BackupSubject> awaited =
-        subject -> automatic || coverage.status(subject).flatMap(BackupStatus::failure).isEmpty();
+        subject ->
+            automatic
+                || coverage
+                    .status(subject)
+                    .flatMap(coverage::failureSinceRepair)
+                    .filter(failure -> !failure.canceled())
+                    .isEmpty();
     if (damage != null && !damage.awaiting(awaited).isReadyForPrune()) {
       throw new Refusal(
           ApiError.Kind.REFUSED,

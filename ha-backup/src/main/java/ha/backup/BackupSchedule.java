@@ -107,14 +107,8 @@ public record BackupSchedule(Definitions definitions, ClusterRecord record, Cron
                 !record.node(node).keeps().isEmpty() || record.maintenance(node).isPresent());
   }
 
-  /** The damage may have caused the failures before the repair, so they delay nothing. */
   private Instant nextAfterRepair(BackupStatus status) {
-    Instant failed = status.failure().map(BackupStatus.BackupFailure::at).orElse(Instant.MIN);
-    return record.jobs().stream()
-            .anyMatch(
-                job -> job.plan().kind() == JobKind.REPAIR_BACKUPS && job.changed().isAfter(failed))
-        ? status.since()
-        : status.nextRetry();
+    return coverage().failureSinceRepair(status).isPresent() ? status.nextRetry() : status.since();
   }
 
   private List<Job> active(Predicate<JobPlan> which) {

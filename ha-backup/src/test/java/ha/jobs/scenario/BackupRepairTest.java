@@ -139,6 +139,8 @@ final class BackupRepairTest extends BackupJobFixture {
     run(new RepairBackups());
 
     assertThat(due()).contains(new RunBackup(SubjectKind.VOLUME, "files", true));
+    assertThatThrownBy(() -> submit(new VolumeRequest.PruneBackups(Optional.empty(), false)))
+        .hasMessageContaining("no backup expires");
   }
 
   @Test

@@ -8,6 +8,7 @@ import ha.model.backup.RepositoryStatus;
 import ha.model.backup.RepositoryStatus.RepositoryDamage;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
+import ha.model.job.JobPlan;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import java.time.Instant;
@@ -85,6 +86,17 @@ public record BackupCoverage(Definitions definitions, ClusterRecord record) {
     return repository()
         .flatMap(RepositoryStatus::damage)
         .map(damage -> damage.awaiting(subjects()::contains));
+  }
+
+  /** Omits a failure from before the latest repair, because the damage may have caused it. */
+  public Optional<BackupStatus.BackupFailure> failureSinceRepair(BackupStatus status) {
+    return status
+        .failure()
+        .filter(failure ->
+            record.jobs().stream()
+                .noneMatch(job ->
+                    job.plan().kind() == JobPlan.JobKind.REPAIR_BACKUPS
+                        && job.changed().isAfter(failure.at())));
   }
 
   public Optional<VmRecord> vm(BackupSubject subject) {
