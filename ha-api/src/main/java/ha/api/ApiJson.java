@@ -78,7 +78,7 @@ public final class ApiJson {
     return "";
   }
 
-  private static @Nullable Object get(Method part, Record parts) {
+  static @Nullable Object get(Method part, Record parts) {
     try {
       return part.invoke(parts);
     } catch (IllegalAccessException | InvocationTargetException e) {

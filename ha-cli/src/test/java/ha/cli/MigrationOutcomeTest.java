@@ -53,8 +53,7 @@ class MigrationOutcomeTest extends CommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"migrate web --to bob", "migrate web --to bob --yes", "standby alice --yes"})
+  @ValueSource(strings = {"migrate web --to bob", "migrate web --to bob --yes"})
   void aRestartFailsTheCommand(String command) {
     requestCauses("migrate", "web", Outage.Cause.NODE_LOST);
 
@@ -64,6 +63,16 @@ class MigrationOutcomeTest extends CommandTest {
         .contains("✖ web was restarted on bob instead of being migrated live: node alice was lost")
         .containsOnlyOnce("restarted");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
+  }
+
+  @Test
+  void aScriptContinuesAfterAStandbyThatHasRestartedAVm() {
+    requestCauses("migrate", "web", Outage.Cause.NODE_LOST);
+
+    Run run = run().width(200).hactl("standby", "alice", "--yes");
+
+    assertThat(run.out()).contains("warning: web was restarted on bob");
+    assertThat(run.code()).isEqualTo(ExitCode.OK);
   }
 
   @Test

@@ -139,8 +139,6 @@ final class VmJobsTest {
     String with = cluster.record().revision().orElseThrow().yaml();
     String without = with.substring(0, with.indexOf("vms:"));
     assertThat(apply(cluster, without).body()).contains("vm-removal-not-allowed");
-    assertThat(apply(cluster, with.replace("size: 1G", "size: 512M")).body())
-        .contains("cannot shrink");
     assertThat(apply(cluster, with + "    hypervisor: xen\n").body())
         .contains("was created for kvm");
 

@@ -2,6 +2,7 @@ package ha.vm;
 
 import ha.model.Sizes;
 import ha.model.vm.FirmwareVolume;
+import ha.model.vm.VmSizes;
 import java.util.Optional;
 
 /** One difference between the configuration of a VM and the VM that exists. */
@@ -45,6 +46,15 @@ public sealed interface VmChange {
     @Override
     public String text() {
       return "grow the disk " + disk + " to " + Sizes.rounded(bytes);
+    }
+  }
+
+  /** The configured size is smaller than the disk, as in a file from before its growth. */
+  record SizeKept(String disk, long bytes) implements VmChange {
+    @Override
+    public String text() {
+      return "the disk '%s' cannot shrink, and keeps its size of %s"
+          .formatted(disk, VmSizes.text(bytes));
     }
   }
 

@@ -4,7 +4,6 @@ import ha.host.domain.RunningVm;
 import ha.host.domain.StartSettings;
 import ha.host.domain.TypedVms;
 import ha.model.ResourceId;
-import ha.model.Sizes;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.vm.FirmwareVolume;
@@ -13,7 +12,6 @@ import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
-import ha.model.vm.VmSizes;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.vm.VmAllocator.DiskSource;
@@ -193,8 +191,7 @@ public record VmPlanner(
     }
   }
 
-  private void addExistingDisk(String disk, int number, long bytes, List<VmChange> changes)
-      throws InvalidVmException {
+  private void addExistingDisk(String disk, int number, long bytes, List<VmChange> changes) {
     if (device(disk).map(VmDevice::detached).orElse(true)) {
       changes.add(new VmChange.DiskAttachment(disk, number));
     }
@@ -208,9 +205,7 @@ public record VmPlanner(
     if (wanted > bytes) {
       changes.add(new VmChange.DiskGrowth(disk, number, wanted));
     } else if (wanted < bytes && wanted != minimum) {
-      throw new InvalidVmException(
-          "the disk '%s' cannot shrink to %s; set its size to at least %s"
-              .formatted(disk, Sizes.rounded(wanted), VmSizes.text(bytes)));
+      changes.add(new VmChange.SizeKept(disk, bytes));
     }
   }
 

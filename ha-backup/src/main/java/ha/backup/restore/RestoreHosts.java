@@ -1,13 +1,13 @@
 package ha.backup.restore;
 
 import ha.api.Refusal;
+import ha.model.Versions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmPlatform;
 import ha.model.vm.VmSpec;
 import ha.vm.plan.VmHosts;
 import ha.vm.snapshot.SavedIso;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -48,9 +48,7 @@ record RestoreHosts(VmHosts hosts, ClusterRecord record, List<String> warnings) 
           "The CPU model %s is not supported here, so the VM gets %s."
               .formatted(saved.cpuModel(), best.cpuModel()));
     }
-    boolean older =
-        Arrays.compare(VmHosts.numbers(best.machineType()), VmHosts.numbers(saved.machineType()))
-            < 0;
+    boolean older = Versions.ORDER.compare(best.machineType(), saved.machineType()) < 0;
     if (older) {
       warnings.add(
           "QEMU is older here, so the machine type changes from %s to %s."

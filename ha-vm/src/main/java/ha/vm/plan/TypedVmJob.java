@@ -48,7 +48,7 @@ import java.util.TreeMap;
 /** Turns the changes from the {@link VmPlanner} into a job that both nodes can run. Use it once. */
 final class TypedVmJob {
   /** These changes need only one node, because they may be what lets all VMs fit on it. */
-  private static final List<VmChange> RESIZE =
+  static final List<VmChange> RESIZE =
       List.of(new VmChange.SettingChange(VmSpec.MEMORY), new VmChange.SettingChange(VmSpec.CPUS));
 
   private final Preflight preflight;

@@ -12,6 +12,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
+import ha.model.Versions;
 import ha.model.message.Fix;
 import ha.model.system.HostPackages;
 import ha.model.vm.DiskImage;
@@ -24,19 +25,15 @@ import ha.model.vm.VmPlatform;
 import ha.model.vm.VmSpec;
 import ha.storage.plan.Preflight;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** Checks the two nodes of a VM, and chooses virtual hardware that both of them support. */
 public final class VmHosts {
-
-  private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
 
   private final SortedMap<NodeName, VmHost> hosts = new TreeMap<>();
   private final SortedMap<NodeName, HypervisorFacts> facts = new TreeMap<>();
@@ -173,12 +170,8 @@ public final class VmHosts {
   private String machineType() {
     return facts.values().stream()
         .map(HypervisorFacts::machineType)
-        .min((one, other) -> Arrays.compare(numbers(one), numbers(other)))
+        .min(Versions.ORDER)
         .orElseThrow();
-  }
-
-  public static int[] numbers(String text) {
-    return NUMBER.matcher(text).results().mapToInt(n -> Integer.parseInt(n.group())).toArray();
   }
 
   private String cpuModel(Optional<String> wanted) throws Refusal {

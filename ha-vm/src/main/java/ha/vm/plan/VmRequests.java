@@ -13,6 +13,7 @@ import ha.api.job.VolumeRequest.ChangeVm;
 import ha.api.job.VolumeRequest.ConvertVm;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.api.job.VolumeRequest.RemoveVm;
+import ha.host.domain.TypedVms;
 import ha.jobs.JobContext;
 import ha.jobs.JobDraft;
 import ha.jobs.PlanBuilder;
@@ -193,9 +194,29 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
         || (request.automatic() && new VmJobs(context.record()).failed(name, spec).isPresent())) {
       return Optional.empty();
     }
-    return Optional.of(
-        new TypedVmJob(preflight, draft, name, spec, Optional.empty())
-            .plan(restarts(name, spec) || startsWhenCreated(name), Optional.empty()));
+    if (isPostponed(name, spec)) {
+      return Optional.empty();
+    }
+    TypedVmJob job = new TypedVmJob(preflight, draft, name, spec, Optional.empty());
+    job.changes().stream()
+        .filter(VmChange.SizeKept.class::isInstance)
+        .forEach(kept -> draft.warnings.add(kept.text()));
+    return Optional.of(job.plan(restarts(name, spec) || startsWhenCreated(name), Optional.empty()));
+  }
+
+  /** A resize is accepted in maintenance mode. The leader starts its job afterward. */
+  private boolean isPostponed(ResourceId name, VmSpec spec) throws InvalidVmException {
+    VmPlanner planner = VmPlanner.of(name, spec, TypedVms.of(context.record()));
+    boolean postponed =
+        !draft.isAutomatic()
+            && planner.volume().stream()
+                .flatMap(volume -> volume.nodes().stream())
+                .anyMatch(context.inMaintenance()::contains)
+            && TypedVmJob.RESIZE.containsAll(planner.changes());
+    if (postponed) {
+      draft.warnings.add("The change takes effect when maintenance mode ends.");
+    }
+    return postponed;
   }
 
   private Optional<JobPlan> change(ChangeVm request) throws Refusal, InvalidVmException {
@@ -217,14 +238,19 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
       throw new Refusal(
           VmErrors.invalidChange(name, "this command cannot change the hypervisor or the volume"));
     }
+    if (request.restart() && draft.isDryRun() && isPostponed(name, spec)) {
+      return Optional.empty();
+    }
     TypedVmJob job = new TypedVmJob(preflight, draft, name, spec, Optional.empty());
     for (VmChange change : job.changes()) {
       if (running && change instanceof VmChange.DiskDetachment(String disk)) {
         draft.warnings.add(
             "The guest must have unmounted the disk " + disk + ", or it can lose recent writes.");
       }
-      if (change instanceof VmChange.IneffectiveChange(String key)
-          && request.set().containsKey(key)) {
+      if ((change instanceof VmChange.IneffectiveChange(String key)
+              && request.set().containsKey(key))
+          || (change instanceof VmChange.SizeKept kept
+              && request.set().containsKey("disks." + kept.disk() + ".size"))) {
         throw new Refusal(VmErrors.invalidChange(name, change.text()));
       } else if (change instanceof VmChange.DiskAttachment) {
         draft.warnings.add("The job will " + change.text() + ".");

@@ -98,12 +98,15 @@ public final class ResourceEdits {
         resource.value().get(WITH).filter(parameters -> parameters.has(parameter));
     Optional<List<String>> option = optionPath(resource, key);
     if (with.isEmpty() && option.isEmpty() && GeneratedResources.isVm(edit, name)) {
+      if (key.equals("live-migration")) {
+        // Scripts turn it off this way, because "vm create" used to write the option.
+        setOption(name, key, "false");
+        return;
+      }
       throw new CommandFailure(
           RequestError.INVALID_ARGUMENT,
           "the VM '" + name + "' does not set '" + key + "'",
-          Fix.advice(
-              "to override a default of the section 'vms', set a value, such as --option"
-                  + " live-migration=false"));
+          Fix.advice("to override a default of the section 'vms', set a value with --option"));
     }
     if (with.isPresent() == option.isPresent()) {
       String problem =

@@ -56,8 +56,12 @@ public final class ExpectedMigrations {
         : NONE;
   }
 
-  /** Turns the verdict into a failure if one of the resources was stopped in the meantime. */
-  Verdict check(Verdict verdict, Session session) {
+  /**
+   * Reports the resources that were stopped in the meantime.
+   *
+   * @param required false if the request has another goal, which a restart also achieves
+   */
+  Verdict check(Verdict verdict, Session session, boolean required) {
     if (resources.isEmpty()) {
       return verdict;
     }
@@ -74,6 +78,11 @@ public final class ExpectedMigrations {
     }
     List<String> texts = new ArrayList<>();
     stops.values().forEach(outages -> texts.add(describe(outages.getFirst(), outages.getLast())));
+    boolean resumed =
+        stops.values().stream().allMatch(outages -> outages.getLast().resumedOn().isPresent());
+    if (verdict.ok() && resumed && !required) {
+      return new Verdict(true, verdict.text() + "; warning: " + String.join("; ", texts));
+    }
     if (!verdict.ok()) {
       texts.add(verdict.text());
     }

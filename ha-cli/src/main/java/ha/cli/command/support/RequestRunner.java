@@ -26,6 +26,7 @@ import ha.model.plan.Problem.Severity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Runs a request: shows its consequences, asks, sends it, waits, and reports the result. */
 public final class RequestRunner {
@@ -143,7 +144,7 @@ public final class RequestRunner {
     return follow(
         accepted.cursor(),
         accepted.text(),
-        migrations,
+        verdict -> migrations.check(verdict, session, order instanceof Order.MigrateOrder),
         test,
         ResourceResult.of(session, order, test));
   }
@@ -153,16 +154,21 @@ public final class RequestRunner {
     return follow(cursor, accepted, ExpectedMigrations.NONE, test);
   }
 
-  /** Also fails if a resource was restarted instead of being migrated live. */
+  /** Also reports a resource that was restarted instead of being migrated live. */
   public int follow(
       String cursor, String accepted, ExpectedMigrations migrations, Verdict.Test test) {
-    return follow(cursor, accepted, migrations, test, Optional.empty());
+    return follow(
+        cursor,
+        accepted,
+        verdict -> migrations.check(verdict, session, false),
+        test,
+        Optional.empty());
   }
 
   private int follow(
       String cursor,
       String accepted,
-      ExpectedMigrations migrations,
+      UnaryOperator<Verdict> withRestarts,
       Verdict.Test test,
       Optional<ResourceResult> result) {
     if (!options.waits()) {
@@ -186,11 +192,10 @@ public final class RequestRunner {
     Duration took = Duration.ofNanos(System.nanoTime() - began);
     ClusterStatus status = session.status();
     Verdict verdict =
-        migrations.check(
+        withRestarts.apply(
             settled
                 ? test.of(status)
-                : timedOut(options.hasOwnTimeout() ? options.timeout() : took),
-            session);
+                : timedOut(options.hasOwnTimeout() ? options.timeout() : took));
     List<StatusProblem> left =
         status.problems().stream()
             .filter(p -> p.severity() == Severity.ERROR || verdict.causes().contains(p))

@@ -15,9 +15,15 @@ import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.Phrases;
+import ha.model.Sha256;
 import ha.model.Sizes;
 import ha.model.vm.LibraryImage;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -43,8 +49,8 @@ public record ImageCommands(Context context) {
   }
 
   /**
-   * The name of a library image, or else an absolute path. A name has priority, because the file
-   * that was added is often still in the current directory.
+   * The name of a library image, or else an absolute path. A local file of that name has priority,
+   * unless the library has the same content.
    */
   static String nameOrPath(Context context, Path given) {
     String text = given.toString();
@@ -53,8 +59,21 @@ public record ImageCommands(Context context) {
             && new Session(context)
                 .attempt(Endpoints.IMAGES).done().stream()
                     .flatMap(library -> library.images().stream())
-                    .anyMatch(image -> image.name().equals(text));
+                    .anyMatch(image -> image.name().equals(text) && !differs(given, image));
     return inLibrary ? text : given.toAbsolutePath().normalize().toString();
+  }
+
+  /** True if the file exists and is not the one that was added to the library. */
+  private static boolean differs(Path file, ImageList.ListedImage image) {
+    try (var content = new DigestInputStream(Files.newInputStream(file), Sha256.digest())) {
+      if (Files.size(file) != image.bytes()) {
+        return true;
+      }
+      content.transferTo(OutputStream.nullOutputStream());
+      return !HexFormat.of().formatHex(content.getMessageDigest().digest()).equals(image.sha256());
+    } catch (IOException e) {
+      return Files.isRegularFile(file);
+    }
   }
 
   @Command(

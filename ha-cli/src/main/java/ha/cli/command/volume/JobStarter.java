@@ -151,12 +151,8 @@ public record JobStarter(Context context, JobOptions options) {
       return new Session(context)
           .ask(Endpoints.START_JOB, new JobRequest(request, dryRun, options.reason));
     } catch (CommandFailure e) {
-      // An older daemon cannot decode these requests.
-      throw (request instanceof VolumeRequest.VmRequest
-                  || request instanceof VolumeRequest.ImageRequest
-                  || request instanceof VolumeRequest.RepairBackups
-                  || request instanceof VolumeRequest.SnapshotRequest)
-              && e.error().is(RequestError.MALFORMED_REQUEST)
+      // An older daemon cannot decode a new kind of request.
+      throw e.error().is(RequestError.MALFORMED_REQUEST)
           ? new CommandFailure(VmErrors.upgradeRequired())
           : e;
     }
