@@ -74,5 +74,8 @@ public final class Formats {
   /** From this format on, the smallest volume is resynchronized first. */
   public static final int RESYNC_BY_SIZE = 9;
 
+  /** From this format on, the cluster may patch and test its servers, and follow changed links. */
+  public static final int SERVER_MAINTENANCE = 9;
+
   private Formats() {}
 }

@@ -364,6 +364,10 @@ public sealed interface VolumeRequest {
   /** Sets up SSH for live migration between the two nodes of a volume. */
   record SetUpSsh(ResourceId name) implements VolumeRequest {}
 
+  /** Starts no job. A daemon reports the new address of the link that replicates a volume. */
+  record ChangeReplicaAddress(ResourceId name, NodeName node, String address)
+      implements VolumeRequest {}
+
   record GrowVolume(ResourceId name, long bytes) implements VolumeRequest {}
 
   record VerifyVolume(ResourceId name) implements VolumeRequest {}

@@ -5,6 +5,7 @@ import ha.daemon.controller.event.CoreEffect;
 import ha.model.NodeName;
 import ha.model.OperationKey;
 import ha.model.definition.AlertKind;
+import ha.model.event.GuestEvents;
 import ha.model.event.NodeEvents;
 import ha.model.event.ResourceEvents;
 import ha.model.key.Spelling;
@@ -51,6 +52,7 @@ final class EventAlerts {
       case LedgerEntry.FenceFailed e -> found.notFenced(e.node());
       case LedgerEntry.OperationFailed e -> found.failed(e);
       case LedgerEntry.AttributeChanged e -> found.changed(e);
+      case LedgerEntry.Noted e -> e.node().ifPresent(found::notMigrated);
       case LedgerEntry _ -> {}
     }
     found.endedOutages();
@@ -150,6 +152,19 @@ final class EventAlerts {
   private SortedMap<String, String> state(NodeName node, String state) {
     int number = told.definitions().nodes().headMap(node).size() + 1;
     return new TreeMap<>(Map.of("desc", state, "nodeid", Integer.toString(number)));
+  }
+
+  private void notMigrated(NodeName node) {
+    recorded(GuestEvents.VmsNotMigrated.class, node)
+        .ifPresent(event ->
+            alerts.add(
+                alert(AlertKind.FAILURE, node, event, new TreeMap<>())
+                    .withAdvice(
+                        "the VMs start when "
+                            + node
+                            + " is online again, because only it has their current data",
+                        List.of(Fix.advice("make sure that " + node + " boots again")),
+                        true)));
   }
 
   private void fenced(NodeName node) {

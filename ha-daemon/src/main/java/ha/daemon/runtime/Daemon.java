@@ -20,14 +20,13 @@ import ha.daemon.runtime.config.LinkOverrides;
 import ha.daemon.runtime.fence.FenceAdapter;
 import ha.daemon.runtime.hardware.HardwareAdapter;
 import ha.daemon.runtime.host.DaemonJars;
-import ha.daemon.runtime.host.DaemonUnit;
+import ha.daemon.runtime.host.DaemonStop;
 import ha.daemon.runtime.host.FormerNodeKeys;
 import ha.daemon.runtime.host.HostMonitor;
 import ha.daemon.runtime.host.HostShutdown;
 import ha.daemon.runtime.host.InstalledVersion;
 import ha.daemon.runtime.host.ServiceNotifier;
 import ha.daemon.runtime.host.StateDiskCheck;
-import ha.daemon.runtime.host.StopDeadline;
 import ha.daemon.runtime.job.JobAdapter;
 import ha.daemon.runtime.loop.CoreSnapshots;
 import ha.daemon.runtime.loop.Loop;
@@ -70,7 +69,6 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -160,7 +158,7 @@ public final class Daemon implements AutoCloseable {
     LinksConfig links = linksConfig(definitions, keys.ring());
     SecretCalls secrets = new SecretCalls(config.node(), keys, fences, loop::call);
     alerts = new AlertAdapter(config, definitions, failover, loop);
-    jobs = new JobAdapter(config, tasks, agents.hostView(), loop::call);
+    jobs = new JobAdapter(config, tasks, agents.hostView(), host, loop::call);
     hardware = new HardwareAdapter(config.node(), fences, loop, tasks);
     listeners = new Listeners(config, definitions, loop::call);
     List<Object> handlers = new ArrayList<>(List.of(secrets, nodeKeys.keys(), alerts, listeners));
@@ -330,29 +328,12 @@ public final class Daemon implements AutoCloseable {
   /** Requests a clean shutdown and waits for it. */
   void shutDown() {
     LOG.info("stop requested: leaving the cluster");
-    systemd.stopping("leaving the cluster");
-    loop.post(new CoreEvent.LeaveRequested());
-    MonoTime began = MonoClock.SYSTEM.now();
     try {
-      // Most stops are over before systemd needs to be asked.
-      Optional<StopDeadline> deadline =
-          hasEndedBy(began.plus(Duration.ofSeconds(30)))
-              ? Optional.empty()
-              : DaemonUnit.stopDeadline();
-      if (deadline.isPresent() && !hasEndedBy(began.plus(deadline.get().forMigrations()))) {
-        LOG.warn(
-            "systemd's stop timeout is near, so the remaining VMs are shut down instead of"
-                + " migrated");
-        agents.shuttingDown(began.plus(deadline.get().forGuests()));
-      }
-      ended.await();
+      new DaemonStop(jobs.resyncWait(), tasks, loop::post, systemd::stopping, ended)
+          .run(agents::shuttingDown);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private boolean hasEndedBy(MonoTime time) throws InterruptedException {
-    return ended.await(time.since(MonoClock.SYSTEM.now()).toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void scheduleChecks() {

@@ -1,10 +1,13 @@
 package ha.host.drbd;
 
 import ha.host.ToolText;
+import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The kernel's settings of a resource, from {@code drbdsetup show}. */
 public record DrbdOptions(String text) {
@@ -12,7 +15,15 @@ public record DrbdOptions(String text) {
   private static final Pattern TWO_PRIMARIES = Pattern.compile("allow-two-primaries\\s+yes");
 
   /** The two addresses that identify a connection in DRBD 8.4. */
-  public record DrbdEndpoints(String local, String peer) {}
+  public record DrbdEndpoints(String local, String peer) {
+    /** True if the endpoints have these numeric addresses, in any spelling. */
+    public boolean connect(Set<String> addresses) {
+      return Stream.of(local, peer)
+          .map(end ->
+              InetAddress.ofLiteral(end.substring(end.indexOf(':') + 1, end.lastIndexOf(':'))))
+          .allMatch(addresses.stream().map(InetAddress::ofLiteral).toList()::contains);
+    }
+  }
 
   public boolean allowsTwoPrimaries() {
     return TWO_PRIMARIES.matcher(text).find();

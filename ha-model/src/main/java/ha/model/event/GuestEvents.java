@@ -1,6 +1,7 @@
 package ha.model.event;
 
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.message.Coded;
 import ha.model.message.Described;
@@ -45,6 +46,14 @@ public interface GuestEvents {
     public List<Fix> fixes() {
       return List.of(
           Fix.hactl("cleanup", resource).after("check the guest's data, then clear this warning"));
+    }
+  }
+
+  record VmsNotMigrated(List<ResourceId> vms, NodeName node, String cause) implements Described {
+    @Override
+    public String text() {
+      return "%s is shutting down and stops %s, because %s"
+          .formatted(node, Phrases.few(vms, 5, ", "), cause);
     }
   }
 }

@@ -11,6 +11,9 @@ public final class HostReport {
   /** The UUID by which libvirt identifies the host. */
   public static final String UUID = "#vm-host-uuid";
 
+  /** Present while the node does not know yet whether it could start one of the VMs. */
+  public static final String UNCHECKED = "#vms-unchecked";
+
   public static final String SAME_UUID =
       "the nodes have the same host UUID, so libvirt refuses live migration between them";
   public static final String UUID_FIX =

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -276,6 +277,16 @@ public record ManagedVolume(
                 .map(old -> old.node().equals(replica.node()) ? replica : old)
                 .toList();
     return withReplicas(all);
+  }
+
+  /** Changes the replica of each disk on one node. */
+  public ManagedVolume withReplicasOn(NodeName node, UnaryOperator<Backing> change) {
+    ManagedVolume next = this;
+    for (int number : numbers()) {
+      ManagedVolume disk = disk(number);
+      next = next.withDisk(number, disk.with(change.apply(disk.on(node).orElseThrow())));
+    }
+    return next;
   }
 
   /** The volume with only this node's replica of each disk. */

@@ -148,7 +148,7 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
 
   /**
    * The file {@code old} with the current settings, or empty if a user has edited its settings. The
-   * handlers, disks and addresses are kept, because only a job may change them.
+   * handlers, disks and addresses are kept.
    */
   Optional<String> updated(String old) {
     String expected =
@@ -251,10 +251,6 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
 
   private String host(int index) {
     ManagedVolume.Backing replica = volume.replicas().get(index);
-    String address =
-        replica.address().contains(":")
-            ? "ipv6 [" + replica.address() + "]"
-            : "ipv4 " + replica.address();
     return """
       on %s {
     %s    address %s:%d;
@@ -266,9 +262,31 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
                 .map(number -> disk(number, replica.node()))
                 .collect(Collectors.joining())
                 .indent(4),
-            address,
+            withFamily(replica.address()),
             volume.port(),
             drbd9 ? "    node-id " + index + ";\n" : "");
+  }
+
+  private static String withFamily(String address) {
+    return address.contains(":") ? "ipv6 [" + address + "]" : "ipv4 " + address;
+  }
+
+  /** The address that a file gives to a node. */
+  static Optional<String> addressIn(String text, NodeName node) {
+    return addressOf(node).matcher(text).results().map(match -> match.group(2)).findFirst();
+  }
+
+  static String withAddress(String text, ManagedVolume.Backing replica) {
+    return addressOf(replica.node())
+        .matcher(text)
+        .replaceFirst("$1" + withFamily(replica.address()));
+  }
+
+  private static Pattern addressOf(NodeName node) {
+    return Pattern.compile(
+        "(?ms)(^  on "
+            + Pattern.quote(node.value())
+            + " \\{(?>.*?\\baddress\\s+))ipv[46] \\[?([0-9a-f.:]+)]?(?=:\\d+;)");
   }
 
   static String exactSize(ManagedVolume disk) {

@@ -101,13 +101,8 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
     if (old.isPresent() && !old.get().startsWith(DrbdConfigFile.mark(volume))) {
       throw new IOException(path + " exists, and does not belong to this volume");
     }
-    String hostName = host.read("/proc/sys/kernel/hostname").orElse("").strip();
     for (ManagedVolume disk : volume.disks()) {
-      UdevRules rules = new UdevRules(disk);
-      // The doctor compares the file's time with that of the initramfs.
-      if (!host.read(rules.path()).equals(Optional.of(rules.text(hostName)))) {
-        host.write(rules.path(), rules.text(hostName));
-      }
+      new UdevRules(disk).writeTo(host);
     }
     host.write(path, text);
     try {

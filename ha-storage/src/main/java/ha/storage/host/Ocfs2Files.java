@@ -2,7 +2,9 @@ package ha.storage.host;
 
 import ha.model.volume.ManagedVolume;
 import ha.storage.job.VolumeResources;
+import ha.storage.plan.ReplicationLinks;
 import java.io.IOException;
+import java.util.regex.Pattern;
 
 /** The host files that OCFS2 needs. */
 public final class Ocfs2Files {
@@ -35,5 +37,30 @@ public final class Ocfs2Files {
     if (tools.host().read(CLUSTER_CONF).isEmpty()) {
       tools.host().write(CLUSTER_CONF, clusterConf(volume));
     }
+  }
+
+  /** Returns true if a file was missing, or had the address of a former link. */
+  static boolean restore(StorageTools tools, ManagedVolume volume, ReplicationLinks links)
+      throws IOException, InterruptedException {
+    String old = tools.host().read(CLUSTER_CONF).orElse("");
+    if (old.isEmpty() || (old.equals(clusterConf(volume)) && tools.host().read(SYSCTL).isEmpty())) {
+      install(tools, volume);
+      return true;
+    }
+    String next = old;
+    for (ManagedVolume.Backing replica : volume.replicas()) {
+      next =
+          Pattern.compile(
+                  "(?<=\tname = "
+                      + Pattern.quote(replica.node().value())
+                      + "\n\tip_address = )[\\d.]+")
+              .matcher(next)
+              .replaceFirst(found ->
+                  links.wasLink(replica.node(), found.group()) ? replica.address() : found.group());
+    }
+    if (!next.equals(old)) {
+      tools.host().write(CLUSTER_CONF, next);
+    }
+    return !next.equals(old);
   }
 }

@@ -7,11 +7,19 @@ import java.util.Map;
 /** Writes and deletes this node's copy of a cloud-init seed. */
 public record SeedFile(StorageTools tools, CloudInitSeed seed) {
 
+  /** A job and the {@link VolumeReconciler} can write the same temporary files. */
+  private static final Object WRITING = new Object();
+
   /** An existing file is complete, and a running guest may be using it. */
   public void write() throws IOException, InterruptedException {
-    if (tools.succeeds("test", "-e", seed.path())) {
-      return;
+    synchronized (WRITING) {
+      if (!tools.succeeds("test", "-e", seed.path())) {
+        create();
+      }
     }
+  }
+
+  private void create() throws IOException, InterruptedException {
     tools.run("mkdir", "-p", sources());
     for (Map.Entry<String, String> file : seed.files().entrySet()) {
       tools.host().write(sources() + "/" + file.getKey(), file.getValue());

@@ -67,7 +67,7 @@ record SingleReplica(DrbdDevice drbd, ManagedVolume.Backing replica) {
   }
 
   /** DRBD 8.4 identifies a connection by its addresses, which may no longer be in the file. */
-  private void disconnect() throws IOException, InterruptedException {
+  void disconnect() throws IOException, InterruptedException {
     if (drbd.is(state -> !state.connection().equals("StandAlone"))) {
       Optional<DrbdOptions.DrbdEndpoints> link =
           drbd.tools().query(DrbdDriver.options(drbd.name())).endpoints();

@@ -2,6 +2,8 @@ package ha.storage.host;
 
 import ha.agents.vm.CheckedHost;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 
 /** The programs and files of one node. */
 public interface StorageHost extends CheckedHost {
@@ -14,5 +16,10 @@ public interface StorageHost extends CheckedHost {
   /** Opens an existing block device. */
   default DiskFile open(String device, boolean writable) throws IOException {
     return LocalDiskFile.open(device, writable);
+  }
+
+  /** True if an interface has this numeric address. */
+  default boolean hasAddress(String address) throws IOException {
+    return NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)) != null;
   }
 }

@@ -1,6 +1,8 @@
 package ha.storage.host;
 
 import ha.model.volume.ManagedVolume;
+import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Stops udev from probing a volume. Otherwise the host would assemble a guest's RAID array from the
@@ -33,5 +35,13 @@ ENV{DM_UDEV_DISABLE_OTHER_RULES_FLAG}="1"
               .formatted(volume.minor()));
     }
     return text.toString();
+  }
+
+  /** An unchanged file keeps its time, which the doctor compares with that of the initramfs. */
+  void writeTo(StorageHost host) throws IOException, InterruptedException {
+    String text = text(host.read("/proc/sys/kernel/hostname").orElse("").strip());
+    if (!host.read(path()).equals(Optional.of(text))) {
+      host.write(path(), text);
+    }
   }
 }

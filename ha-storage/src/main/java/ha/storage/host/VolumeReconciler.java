@@ -1,6 +1,7 @@
 package ha.storage.host;
 
 import ha.api.Replica;
+import ha.api.job.VolumeRequest;
 import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.PeriodicTask;
@@ -16,24 +17,27 @@ import ha.model.definition.ResyncRates;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.ledger.ClusterRecord;
+import ha.model.vm.VmOperation;
 import ha.model.volume.ManagedVolume;
+import ha.storage.job.VolumeResources;
+import ha.storage.plan.ReplicationLinks;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when {@link DrbdSettings} updates this node's managed volumes. The files are checked
- * every minute. The kernel is queried only after a change and during a resynchronization, so that
- * an idle daemon starts no programs.
+ * Restores what the cluster has written on this node for its volumes, and keeps it current. The
+ * files are checked every minute. The kernel is queried only after a change and during a
+ * resynchronization, so that an idle daemon starts no programs.
  */
 public final class VolumeReconciler {
   private static final Logger LOG = LoggerFactory.getLogger("had");
@@ -43,7 +47,7 @@ public final class VolumeReconciler {
   private final NodeName self;
   private final StorageHost host;
   private final DaemonTasks tasks;
-  private final Consumer<ResourceId> fileRestored;
+  private final ReconcilerRequests cluster;
   private final Function<CoreSnapshot, Definitions> withOverrides;
   private final BiFunction<ClusterRecord, ResourceId, Optional<Job>> changer;
   private volatile MonoTime nextPass;
@@ -52,13 +56,26 @@ public final class VolumeReconciler {
   private final Map<String, AppliedSettings> applied = new HashMap<>();
   private final Map<String, String> warnings = new HashMap<>();
 
+  private final Map<ResourceId, MonoTime> retryUntil = new HashMap<>();
+
+  /** What the reconciler asks of the cluster. */
+  public interface ReconcilerRequests {
+    /** Clears the failures of a resource on this node. */
+    void retryStart(ResourceId resource);
+
+    void changeAddress(VolumeRequest.ChangeReplicaAddress change);
+
+    /** Replaces the list of what could not be restored. */
+    void report(List<String> problems);
+  }
+
   private record AppliedSettings(ResyncRates rates, Replica replica) {}
 
   public VolumeReconciler(
       NodeName self,
       StorageHost host,
       DaemonTasks tasks,
-      Consumer<ResourceId> fileRestored,
+      ReconcilerRequests cluster,
       Function<CoreSnapshot, Definitions> withOverrides,
       BiFunction<ClusterRecord, ResourceId, Optional<Job>> changer) {
     this.changer = changer;
@@ -67,7 +84,7 @@ public final class VolumeReconciler {
     this.host = host;
     this.tasks = tasks;
     this.nextPass = tasks.now();
-    this.fileRestored = fileRestored;
+    this.cluster = cluster;
   }
 
   /** The task is urgent, because a start needs the file and a resynchronization the rates. */
@@ -78,6 +95,8 @@ public final class VolumeReconciler {
     tasks.onChange((before, after) -> {
       if (isNeeded(after) && !after.record().position().equals(before.record().position())) {
         task.runAfter(nextPass.since(tasks.now()));
+      } else if (isNeeded(before) && after.record().volumes().isEmpty()) {
+        cluster.report(List.of());
       }
     });
   }
@@ -88,11 +107,95 @@ public final class VolumeReconciler {
 
   private void run(CoreSnapshot desired) throws InterruptedException {
     nextPass = tasks.now().plus(MIN_INTERVAL);
+    var links = new ReplicationLinks(desired.definitions().orElseThrow(), desired.record());
+    List<String> problems = new ArrayList<>();
     for (ManagedVolume volume : desired.record().volumes()) {
-      if (mayChange(volume)) {
-        update(volume, desired);
+      try {
+        followLink(volume, links);
+        if (mayChange(volume)) {
+          update(volume, desired);
+          restoreFiles(volume, links);
+        }
+      } catch (IOException | IllegalArgumentException e) {
+        problems.add(volume.name() + ": " + e.getMessage());
       }
     }
+    cluster.report(problems);
+    retryFailedStarts(desired.record());
+  }
+
+  /** The new address is recorded only once this host has it, because migrations use it too. */
+  private void followLink(ManagedVolume volume, ReplicationLinks links) throws IOException {
+    Optional<String> address =
+        volume
+            .on(self)
+            .filter(_ -> volume.complete())
+            .flatMap(own -> links.newAddress(volume, own));
+    if (address.isPresent() && host.hasAddress(address.get())) {
+      cluster.changeAddress(
+          new VolumeRequest.ChangeReplicaAddress(volume.name(), self, address.get()));
+    }
+  }
+
+  private void restoreFiles(ManagedVolume volume, ReplicationLinks links)
+      throws IOException, InterruptedException {
+    if (!isIdle(volume)) {
+      return;
+    }
+    StorageTools tools = new StorageTools(host);
+    var addresses =
+        new ReplicaAddresses(new DrbdDevice(tools, volume), volume.on(self).orElseThrow(), links);
+    if (addresses.updateFile(() -> isIdle(volume) && !isMigrating())) {
+      restored(volume.name(), "replication addresses");
+    } else if (!volume.isSingle()
+        && links.record().members().keySet().containsAll(volume.nodes())
+        && Replica.of(links.record().attributes(), volume.name(), self).stream()
+            .flatMap(own -> own.peers().stream())
+            .anyMatch(peer -> !peer.isConnected() && !peer.isGivenUp())) {
+      addresses.updateKernel();
+    }
+    for (ManagedVolume disk : volume.disks()) {
+      if (host.read(new UdevRules(disk).path()).isEmpty()) {
+        new UdevRules(disk).writeTo(host);
+      }
+    }
+    if (volume.hasClusterFileSystem() && Ocfs2Files.restore(tools, volume, links)) {
+      VolumeResources.ocfs2Stack(links.definitions())
+          .ifPresent(stack -> restored(stack.id(), "configuration"));
+    }
+    if (volume.seed().isPresent() && host.list(volume.seed().get().path()).isEmpty()) {
+      new SeedFile(tools, volume.seed().get()).write();
+      links.record().vms().stream()
+          .filter(vm -> vm.volumeId().equals(volume.id()))
+          .forEach(vm -> restored(vm.name(), "cloud-init disk"));
+    }
+  }
+
+  private void restored(ResourceId resource, String what) {
+    LOG.info("wrote the {} of {}", what, resource);
+    retryUntil.put(resource, tasks.now().plus(MAX_INTERVAL));
+  }
+
+  /** A start that began before a file was restored can still fail afterward. */
+  private void retryFailedStarts(ClusterRecord record) {
+    for (ClusterRecord.FailureFact failure : record.failures()) {
+      ResourceId resource = new ResourceId(failure.resource().base());
+      if (failure.node().equals(self)
+          && failure.operation().equals("start")
+          && retryUntil.remove(resource) != null) {
+        cluster.retryStart(resource);
+      }
+    }
+    retryUntil.values().removeIf(end -> end.before(tasks.now()));
+  }
+
+  private boolean isIdle(ManagedVolume volume) {
+    return mayChange(volume) && jobs(tasks.latest().record(), volume).findAny().isEmpty();
+  }
+
+  private boolean isMigrating() {
+    return tasks.latest().record().operations().stream()
+        .anyMatch(one -> one instanceof VmOperation.VmMigration migration && migration.holdsLock());
   }
 
   private void update(ManagedVolume volume, CoreSnapshot desired) throws InterruptedException {
@@ -100,11 +203,10 @@ public final class VolumeReconciler {
     DrbdSettings settings = new DrbdSettings(host, self, rates);
     Replica replica = Replica.of(desired.record().attributes(), volume.name(), self).orElse(null);
     try {
-      if (settings.updateFile(
-          volume, () -> mayChange(volume) && jobs(desired.record(), volume).findAny().isEmpty())) {
-        LOG.info("wrote the missing DRBD file of {}", volume.name());
+      if (settings.updateFile(volume, () -> isIdle(volume))) {
+        restored(volume.name(), "missing DRBD file");
         if (replica == null) {
-          fileRestored.accept(volume.name());
+          cluster.retryStart(volume.name()); // Its probe may have failed, which no record shows.
         }
       }
       if (replica != null && mayChange(volume)) {

@@ -18,7 +18,6 @@ import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * Plans {@code replace-disk}. A replica that is in sync is moved if possible; any other is rebuilt.
@@ -95,8 +94,7 @@ record DiskReplacement(
   }
 
   private static ManagedVolume withAllMoved(ManagedVolume volume, ManagedVolume.Backing first) {
-    return withReplicas(
-        volume,
+    return volume.withReplicasOn(
         first.node(),
         old ->
             new ManagedVolume.Backing(
@@ -106,17 +104,6 @@ record DiskReplacement(
                 old.logicalVolume(),
                 first.disk(),
                 first.physicalVolume()));
-  }
-
-  /** Changes the replica of each disk on one node. */
-  private static ManagedVolume withReplicas(
-      ManagedVolume volume, NodeName node, UnaryOperator<ManagedVolume.Backing> change) {
-    ManagedVolume next = volume;
-    for (int number : volume.numbers()) {
-      ManagedVolume disk = volume.disk(number);
-      next = next.withDisk(number, disk.with(change.apply(disk.on(node).orElseThrow())));
-    }
-    return next;
   }
 
   private void requireReplaceable(ManagedVolume volume, NodeName node, NodeName peer)
@@ -226,7 +213,7 @@ record DiskReplacement(
                 + " to "
                 + address
                 + ".");
-        next = withReplicas(next, replica.node(), old -> old.withAddress(address));
+        next = next.withReplicasOn(replica.node(), old -> old.withAddress(address));
       }
     }
     return next;

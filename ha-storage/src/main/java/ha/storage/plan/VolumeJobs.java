@@ -72,6 +72,14 @@ public final class VolumeJobs {
           job(RemoveVolume.class, JobKind.REMOVE, VolumeRequests::remove),
           job(BenchVolumes.class, JobKind.BENCH, VolumeRequests::bench)
               .handledBy(FioBenchmark.HANDLERS),
+          JobType.withoutJob(
+                  VolumeRequest.ChangeReplicaAddress.class,
+                  draft -> draft,
+                  ReplicationLinks::record)
+              .since(
+                  Formats.SERVER_MAINTENANCE,
+                  ApiError.upgradeRequired("a volume cannot follow its link"))
+              .queriesHostsIf(_ -> false),
           JobType.withoutJob(ScheduleVerify.class, VolumeRequests::new, VolumeRequests::schedule)
               .queriesHostsIf(_ -> false));
 

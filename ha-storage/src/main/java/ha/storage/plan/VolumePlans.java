@@ -86,16 +86,21 @@ public final class VolumePlans {
     plan.addIf(volume.seed().isPresent(), JobAction.WRITE_SEED, volume, node);
     plan.add(JobAction.WRITE_CONFIGURATION, volume, node);
     plan.add(JobAction.ADD_REPLICA, volume, LEADER);
-    plan.steps.addAll(synchronize(volume).steps());
+    plan.addSynchronization(volume);
     plan.addPerDisk(JobAction.DELETE_REPLACED, volume, node);
     return plan.of(JobKind.REPLICATE, volume);
   }
 
   static JobPlan synchronize(ManagedVolume volume) {
     VolumePlans plan = new VolumePlans();
-    plan.add(JobAction.ADD_PEER, volume, first(volume));
-    plan.add(JobAction.WAIT_UNTIL_SYNCED, volume, first(volume));
+    plan.addIf(volume.seed().isPresent(), JobAction.WRITE_SEED, volume, volume.nodes());
+    plan.addSynchronization(volume);
     return plan.of(JobKind.REPLICATE, volume);
+  }
+
+  private void addSynchronization(ManagedVolume volume) {
+    add(JobAction.ADD_PEER, volume, first(volume));
+    add(JobAction.WAIT_UNTIL_SYNCED, volume, first(volume));
   }
 
   private void addEmptyReplica(ManagedVolume volume, List<NodeName> node) {

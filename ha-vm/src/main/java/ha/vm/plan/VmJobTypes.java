@@ -23,6 +23,7 @@ import ha.api.job.VolumeRequest.SetUpSsh;
 import ha.api.job.VolumeRequest.VmRequest;
 import ha.host.domain.TypedVms;
 import ha.jobs.ClusterApi;
+import ha.jobs.JobPriority;
 import ha.jobs.JobSchedule;
 import ha.jobs.JobType;
 import ha.model.Formats;
@@ -80,7 +81,9 @@ public final class VmJobTypes {
               .blocksMigration()
               .queriesHostsIf(request -> !request.deleteVolumes().isEmpty()),
           onVm(JobType.of(SetUpSsh.class, VmRequests::new, VmRequests::setUpSsh))
-              .storedAs(JobKind.SETUP_SSH),
+              .storedAs(JobKind.SETUP_SSH)
+              .reads(VolumeJobs.LOCK)
+              .withPriority(JobPriority.MAINTENANCE),
           onVm(JobType.ifNeeded(ReplicateVolume.class, VmRequests::new, VmRequests::replicate))
               .storedAs(JobKind.REPLICATE)
               .since(

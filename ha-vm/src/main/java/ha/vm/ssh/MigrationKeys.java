@@ -58,10 +58,14 @@ public record MigrationKeys(StorageHost host, String file) {
   public List<AuthorizedKey> revoke(Predicate<AuthorizedKey> which)
       throws IOException, InterruptedException {
     List<AuthorizedKey> keys = list().stream().filter(which).toList();
-    if (!keys.isEmpty()) {
-      String lines = String.join("\n", keys.stream().map(AuthorizedKey::line).toList());
-      new StorageTools(host).run("sh", "-c", DELETE_LINES, "sh", file, lines);
-    }
+    deleteLines(host, file, keys.stream().map(AuthorizedKey::line).toList());
     return keys;
+  }
+
+  static void deleteLines(StorageHost host, String file, List<String> lines)
+      throws IOException, InterruptedException {
+    if (!lines.isEmpty()) {
+      new StorageTools(host).run("sh", "-c", DELETE_LINES, "sh", file, String.join("\n", lines));
+    }
   }
 }

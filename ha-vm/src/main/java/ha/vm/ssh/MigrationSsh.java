@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Lets root log in to the other node of a volume over the replication link, for live migration. A
@@ -62,11 +63,32 @@ public record MigrationSsh(StorageTools tools, SshEnd own, SshEnd peer, String d
       for (String key : theirs.hostKeys()) {
         append("known_hosts", peer.address() + " " + key);
       }
+      deleteFormerSource();
       append(
           "config",
           "# Added by hactl, for live migration to %s.\nHost %s\n  IdentityFile %s\n  BindAddress %s"
               .formatted(peer.node(), peer.address(), keyFile(), own.address()));
     }
+  }
+
+  /** ssh uses the first BindAddress for a host, which may be a former address of this node. */
+  private void deleteFormerSource() throws IOException, InterruptedException {
+    String file = directory + "config";
+    List<String> lines =
+        Pattern.compile(
+                Pattern.quote("\nHost " + peer.address() + "\n  IdentityFile " + keyFile() + "\n")
+                    + "(  BindAddress (\\S+))")
+            .matcher(tools.host().read(file).orElse(""))
+            .results()
+            .filter(match -> !match.group(2).equals(own.address()))
+            .map(match -> match.group(1))
+            .toList();
+    MigrationKeys.deleteLines(tools.host(), file, lines);
+  }
+
+  /** False if the error shows that the peer's sshd was not reached, so that no key would help. */
+  static boolean needsSetup(String error) {
+    return !error.contains("connect to host") || error.contains("bind");
   }
 
   private static SshIdentity of(SshEnd end, List<SshIdentity> identities) {
@@ -97,7 +119,7 @@ public record MigrationSsh(StorageTools tools, SshEnd own, SshEnd peer, String d
     }
   }
 
-  private Optional<String> loginError() throws InterruptedException {
+  Optional<String> loginError() throws InterruptedException {
     try {
       tools.run(
           TIMEOUT,

@@ -1,5 +1,7 @@
 package ha.daemon.api.config;
 
+import ha.agents.vm.VmParameters;
+import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.SourcePosition;
@@ -45,9 +47,32 @@ public final class LinkChanges {
                     "the new links of "
                         + name
                         + " take effect only after all daemons are restarted"));
+            before.links().stream()
+                .filter(old -> !node.links().contains(old))
+                .forEach(old -> findings.addAll(usersOf(name + "=" + old, next)));
           }
         });
     return findings;
+  }
+
+  /** Only the default of {@code migration-hosts} follows the links. */
+  private static List<Finding> usersOf(String host, Definitions next) {
+    return next.primitives().stream()
+        .filter(vm ->
+            List.of(
+                    AttributeSet.first(vm.parameters(), VmParameters.HOSTS)
+                        .orElse("")
+                        .split("[,\\s]+", -1))
+                .contains(host))
+        .map(vm ->
+            new Finding(
+                ApplyWarning.MIGRATION_HOST_OUTDATED,
+                Finding.Severity.WARNING,
+                vm.position(),
+                vm.id() + " still migrates through the former link " + host,
+                "",
+                "change 'migration-hosts' too, and afterward run: hactl vm setup-ssh " + vm.id()))
+        .toList();
   }
 
   private static Finding warning(SourcePosition position, String message) {

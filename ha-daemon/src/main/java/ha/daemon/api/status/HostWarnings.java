@@ -49,6 +49,10 @@ final class HostWarnings {
     return switch (kind) {
       case STATE_DISK -> new StateDiskProblem(node, problem.text(), problem.next());
       case FILE_DESCRIPTORS -> new FileDescriptorsLow(node, problem.text(), problem.next());
+      case VOLUME_FILES ->
+          new NodeProblems.VolumeFilesNotRestored(node, problem.text(), problem.next());
+      case MIGRATION_LOGIN ->
+          new NodeProblems.MigrationLoginFailed(node, problem.text(), problem.next());
       case START_AT_BOOT -> new NotEnabledAtBoot(node, problem.text(), problem.next());
     };
   }

@@ -190,6 +190,10 @@ public interface NodeProblems {
   /** The systemd unit of the daemon is not enabled. */
   record NotEnabledAtBoot(NodeName node, String detail, String next) implements OfHost {}
 
+  record VolumeFilesNotRestored(NodeName node, String detail, String next) implements OfHost {}
+
+  record MigrationLoginFailed(NodeName node, String detail, String next) implements OfHost {}
+
   /** A kind of host problem that only a newer version knows. */
   record OtherHostProblem(NodeName node, String detail, String next, String subject)
       implements OfHost {}

@@ -12,6 +12,7 @@ import ha.daemon.api.view.PlanSummaries;
 import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.daemon.controller.state.IndexedDefinitions;
+import ha.daemon.controller.state.NodeReport;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
@@ -24,9 +25,11 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.outage.Outage;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem;
 import ha.model.plan.Reason;
 import ha.model.snapshot.Snapshot;
+import ha.model.vm.HostReport;
 import ha.model.vm.VmOperation;
 import ha.policy.whatif.LookAhead;
 import java.util.ArrayList;
@@ -189,7 +192,7 @@ public final class FailoverCheck {
           down.put(fate.name(), cause.get());
         }
       } else if (fate.outcome() == Fate.MOVES) {
-        uncheckedMemory(fate).ifPresent(why -> unknown.put(fate.name(), why));
+        unchecked(fate).ifPresent(why -> unknown.put(fate.name(), why));
       }
     }
     Map<ResourceId, String> worst = down.isEmpty() ? unknown : down;
@@ -243,10 +246,30 @@ public final class FailoverCheck {
             .allMatch(node -> node.equals(lost) || forbidden.contain(resource, node));
   }
 
-  private Optional<String> uncheckedMemory(ResourceFate fate) {
+  private Optional<String> unchecked(ResourceFate fate) {
     return indexed
         .primitive(fate.name())
         .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
-        .flatMap(vm -> MemoryCapacity.whyUnknown(vm, fate.to(), definitions, view));
+        .flatMap(vm ->
+            MemoryCapacity.whyUnknown(vm, fate.to(), definitions, view)
+                .or(() ->
+                    fate.to().stream()
+                        .filter(node -> isChecking(node, vm.id()))
+                        .findFirst()
+                        .map(node -> node + " has not checked its VMs yet")));
+  }
+
+  private boolean isChecking(NodeName node, ResourceId vm) {
+    return Optional.ofNullable(view.record().attributes().get(node))
+            .filter(all -> all.containsKey(HostReport.UNCHECKED))
+            .isPresent()
+        || view.reports().getOrDefault(node, NodeReport.EMPTY).inFlight().stream()
+            .anyMatch(running -> running.action().key().probes() && running.resource().equals(vm))
+        || withoutLoss.actions().stream()
+            .anyMatch(action ->
+                action instanceof PlannedAction.Operation probe
+                    && probe.key().probes()
+                    && probe.base().equals(vm)
+                    && probe.node().equals(node));
   }
 }

@@ -23,7 +23,9 @@ public record HostProblem(String text, String next, String remedy) {
   public enum Kind {
     STATE_DISK,
     FILE_DESCRIPTORS,
-    START_AT_BOOT;
+    START_AT_BOOT,
+    VOLUME_FILES,
+    MIGRATION_LOGIN;
 
     /** The name of the attribute. */
     public String attribute() {

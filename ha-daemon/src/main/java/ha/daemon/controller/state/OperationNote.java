@@ -2,11 +2,13 @@ package ha.daemon.controller.state;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.event.GuestEvents;
 import ha.model.event.NodeEvents;
 import ha.model.event.ResourceEvents;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeLoss;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Information about an operation for administrators, in addition to its result. */
@@ -23,6 +25,12 @@ public sealed interface OperationNote {
                   note.target(), note.attempt().device(), note.attempt().cause()),
               Optional.empty(),
               Optional.of(note.target()));
+      case NotMigrated note ->
+          LedgerEntry.Noted.of(
+              at,
+              new GuestEvents.VmsNotMigrated(note.vms(), node, note.cause()),
+              Optional.empty(),
+              Optional.of(node));
       case Unusual note ->
           LedgerEntry.Noted.of(
               at,
@@ -41,4 +49,7 @@ public sealed interface OperationNote {
 
   /** The operation needed force or a second check, or its program printed a failure reason. */
   record Unusual(ResourceId resource, String operation, String text) implements OperationNote {}
+
+  /** This node leaves before another one has the data of these VMs. Since format 9. */
+  record NotMigrated(List<ResourceId> vms, String cause) implements OperationNote {}
 }

@@ -14,6 +14,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.CannotRun;
+import ha.model.vm.HostReport;
 import ha.model.vm.StartObstacle;
 import java.time.Duration;
 import java.util.HashMap;
@@ -66,6 +67,10 @@ final class Prerequisites {
    */
   private final Set<ResourceId> runningVms = new TreeSet<>();
 
+  /** The VMs whose first check has no result yet. */
+  private final Set<ResourceId> unchecked = new TreeSet<>();
+
+  private boolean uncheckedReported;
   private final AtomicBoolean measurementQueued = new AtomicBoolean();
   private final Map<ResourceId, String> reported = new TreeMap<>();
   private final Map<ResourceId, Primitive> defined = new HashMap<>();
@@ -111,7 +116,10 @@ final class Prerequisites {
       var _ =
           CompletableFuture.runAsync(() -> check(need), threads)
               .orTimeout(PROBE_DELAY.toMillis(), TimeUnit.MILLISECONDS)
-              .whenComplete((_, _) -> report.run());
+              .whenComplete((_, _) -> {
+                reportUnchecked(need.resource());
+                report.run();
+              });
     } else {
       report.run();
     }
@@ -124,6 +132,11 @@ final class Prerequisites {
     } else if (ok && List.of("start", "migrate_from", "monitor").contains(action.operation())) {
       runningVms.add(action.base());
       withdraw(action.base());
+    }
+    if (action.key().probes()
+        && result instanceof AgentResult.NotRunning
+        && !action.agent().standard().equals("ocf")) {
+      unchecked.add(action.base());
     }
     if (action.key().probes() && measurementQueued.compareAndSet(false, true)) {
       threads.execute(this::measure);
@@ -259,12 +272,29 @@ final class Prerequisites {
       rechecks.repeatEvery(RECHECK);
       loop.accept(new CoreEvent.AttributeSet(CannotRun.attribute(id), Optional.of(why)));
     }
+    checked(id);
+  }
+
+  /** A check that ends before the result of its probe is sent needs no log entry. */
+  private synchronized void reportUnchecked(ResourceId id) {
+    if (unchecked.contains(id) && !uncheckedReported) {
+      uncheckedReported = true;
+      loop.accept(new CoreEvent.AttributeSet(HostReport.UNCHECKED, Optional.of("true")));
+    }
+  }
+
+  private void checked(ResourceId id) {
+    if (unchecked.remove(id) && unchecked.isEmpty() && uncheckedReported) {
+      uncheckedReported = false;
+      loop.accept(new CoreEvent.AttributeSet(HostReport.UNCHECKED, Optional.empty()));
+    }
   }
 
   private synchronized void withdraw(ResourceId id) {
     if (reported.remove(id) != null) {
       loop.accept(new CoreEvent.AttributeSet(CannotRun.attribute(id), Optional.empty()));
     }
+    checked(id);
   }
 
   private synchronized void remember(Need need) {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,8 +32,7 @@ public final class HostMonitor implements AutoCloseable {
   private final StateDiskCheck disk;
   private final Consumer<CoreEvent> loop;
   private final DescriptorCheck descriptorCheck = new DescriptorCheck();
-  private volatile Optional<HostProblem> descriptors = Optional.empty();
-  private volatile Optional<HostProblem> boot = Optional.empty();
+  private final Map<Kind, Optional<HostProblem>> found = new ConcurrentHashMap<>();
   private volatile Optional<HostProblem> ledger = Optional.empty();
 
   /** Owned by the loop's thread. */
@@ -52,11 +52,23 @@ public final class HostMonitor implements AutoCloseable {
   public void schedule(DaemonTasks tasks) {
     tasks.repeat("disk-check", DISK_INTERVAL, Urgency.URGENT, () -> disk.run(tasks.now()));
     tasks.repeat(
-        "fd-check", DESCRIPTOR_INTERVAL, Urgency.URGENT, () -> descriptors = descriptorCheck.run());
+        "fd-check",
+        DESCRIPTOR_INTERVAL,
+        Urgency.URGENT,
+        () -> report(Kind.FILE_DESCRIPTORS, descriptorCheck.run()));
     BootCheck check = new BootCheck(Path.of("/"));
     if (check.runsAsService()) {
-      tasks.repeat("boot-check", BOOT_INTERVAL, Urgency.DEFERRABLE, () -> boot = check.run());
+      tasks.repeat(
+          "boot-check",
+          BOOT_INTERVAL,
+          Urgency.DEFERRABLE,
+          () -> report(Kind.START_AT_BOOT, check.run()));
     }
+  }
+
+  /** Records the result of a check. Thread-safe. */
+  public void report(Kind kind, Optional<HostProblem> problem) {
+    found.put(kind, problem);
   }
 
   /** Records the result of the last write to the replicated log; empty on success. Thread-safe. */
@@ -66,8 +78,7 @@ public final class HostMonitor implements AutoCloseable {
 
   /** From the loop's thread. It only reads the results of the checks. */
   public void tick(int format, MonoTime now) {
-    update(Kind.FILE_DESCRIPTORS, descriptors, format);
-    update(Kind.START_AT_BOOT, boot, format);
+    found.forEach((kind, problem) -> update(kind, problem, format));
     update(Kind.STATE_DISK, ledger.or(() -> disk.problem(now)), format);
   }
 

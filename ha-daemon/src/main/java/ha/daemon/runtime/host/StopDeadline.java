@@ -31,6 +31,11 @@ public record StopDeadline(Duration limit) {
         .map(StopDeadline::new);
   }
 
+  /** 19 of 30 minutes, so that the last VM can still migrate. */
+  public Duration forResync() {
+    return limit.multipliedBy(19).dividedBy(30);
+  }
+
   /** 22 of 30 minutes. */
   public Duration forMigrations() {
     return limit.multipliedBy(22).dividedBy(30);

@@ -5,8 +5,6 @@ import ha.agents.command.MonoClock;
 import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.LastBackup;
-import ha.api.Order;
-import ha.api.OrderRequest;
 import ha.api.Refusal;
 import ha.api.backup.Backup;
 import ha.api.backup.NodeArchive;
@@ -23,19 +21,17 @@ import ha.daemon.api.LocalHandlers;
 import ha.daemon.api.config.JobFeatures;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.runtime.agent.AgentAdapter;
+import ha.daemon.runtime.host.HostMonitor;
 import ha.daemon.runtime.host.InstalledVersion;
 import ha.daemon.secret.BackupSetup;
 import ha.host.schedule.DaemonTasks;
 import ha.host.view.HostView;
 import ha.jobs.ClusterApi;
-import ha.jobs.JobLocks;
 import ha.jobs.NodeServices;
 import ha.jobs.runtime.JobRunner;
 import ha.jobs.runtime.NodeSteps;
 import ha.model.NodeName;
-import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.job.Job;
@@ -43,12 +39,11 @@ import ha.model.yaml.NodeConfig;
 import ha.storage.host.DrbdConfigFile;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageHost;
-import ha.storage.host.VolumeReconciler;
-import ha.storage.plan.VolumeJobs;
 import ha.vm.host.NodeInventory;
 import ha.vm.image.ImageFiles;
 import ha.vm.image.ImageWatch;
 import ha.vm.query.VmQueries;
+import ha.vm.reboot.ResyncWait;
 import ha.vm.snapshot.SnapshotKeeper;
 import ha.vm.snapshot.SnapshotWatch;
 import java.io.IOException;
@@ -75,6 +70,7 @@ public final class JobAdapter
   private final ResticRepositories repositories;
   private final JobThreads threads;
   private final JobRunner runner;
+  private final ResyncWait resyncWait;
   private final SnapshotWatch snapshots;
   private final Supplier<Optional<Definitions>> definitions;
 
@@ -82,6 +78,7 @@ public final class JobAdapter
       NodeConfig config,
       DaemonTasks tasks,
       HostView view,
+      HostMonitor monitor,
       Function<ApiCall, CompletableFuture<ApiReply>> loop) {
     this.config = config;
     self = config.node();
@@ -108,17 +105,13 @@ public final class JobAdapter
             self, new SnapshotKeeper(host, self, MonoClock.SYSTEM), tasks, this::reportLost);
     new ImageWatch(self, ImageFiles.LOCAL, this::tryToStart).schedule(tasks);
     new LockCleanup(repositories).schedule(self, tasks);
-    new VolumeReconciler(
-            self,
-            host,
-            tasks,
-            this::retryStart,
-            state ->
-                EffectiveConfig.apply(
-                    state.definitions().orElseThrow(), state.record(), Instant.now()),
-            (record, volume) ->
-                new JobLocks(JobFeatures.ALL, record.jobs()).changer(VolumeJobs.LOCK, volume))
-        .schedule();
+    new HostRepairs(self, api, monitor, request -> tryToStart(request).isEmpty())
+        .schedule(host, tasks);
+    resyncWait = new ResyncWait(self, host, tasks, api);
+  }
+
+  public ResyncWait resyncWait() {
+    return resyncWait;
   }
 
   /** Creates the objects that answer this node's routes for jobs, VMs and backups. */
@@ -144,14 +137,6 @@ public final class JobAdapter
         api.send(
             Endpoints.SUBMIT_JOB,
             new JobSubmission(new JobRequest(lost, false, ""), List.of(), new TreeMap<>()));
-  }
-
-  /** The replica may have failed to start while its DRBD file was missing. */
-  private void retryStart(ResourceId volume) {
-    Order cleanup =
-        new Order.CleanupOrder(
-            Optional.of(volume), Optional.of(self), "the missing DRBD file was written");
-    var _ = api.send(Endpoints.ORDER, new OrderRequest(cleanup));
   }
 
   @Override

@@ -151,6 +151,9 @@ public final class Loop implements ViewSource {
     calls.put(number, answer);
     var _ = answer.whenComplete((reply, failure) -> calls.remove(number));
     post(new CoreEvent.Called(number, call));
+    if (stopped) {
+      answer.complete(exited());
+    }
     return answer;
   }
 
@@ -196,14 +199,17 @@ public final class Loop implements ViewSource {
       takeTurns(core);
     } finally {
       // Fail the open calls, because the API server waits for them before it closes.
-      ApiReply ended =
-          ApiReply.failed(
-              ApiError.Kind.NO_QUORUM,
-              RequestError.DAEMON_NOT_RUNNING,
-              "this daemon has exited",
-              Fix.hactl("status"));
-      calls.values().forEach(waiting -> waiting.complete(ended));
+      stopped = true;
+      calls.values().forEach(waiting -> waiting.complete(exited()));
     }
+  }
+
+  private static ApiReply exited() {
+    return ApiReply.failed(
+        ApiError.Kind.NO_QUORUM,
+        RequestError.DAEMON_NOT_RUNNING,
+        "this daemon has exited",
+        Fix.hactl("status"));
   }
 
   private void takeTurns(NodeCore core) throws InterruptedException {

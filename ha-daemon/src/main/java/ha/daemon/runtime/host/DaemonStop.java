@@ -1,0 +1,75 @@
+package ha.daemon.runtime.host;
+
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.OperationNote;
+import ha.host.schedule.DaemonTasks;
+import ha.model.Formats;
+import ha.model.MonoTime;
+import ha.model.Phrases;
+import ha.vm.reboot.ResyncWait;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes a daemon from its stop request to its end, within the time that systemd allows. */
+public record DaemonStop(
+    ResyncWait resync,
+    DaemonTasks tasks,
+    Consumer<CoreEvent> loop,
+    Consumer<String> status,
+    CountDownLatch ended) {
+  private static final Logger LOG = LoggerFactory.getLogger("had");
+  private static final Duration POLL = Duration.ofSeconds(3);
+
+  /** {@code shutDownGuests} gets their deadline if there is no more time for migrations. */
+  public void run(Consumer<MonoTime> shutDownGuests) throws InterruptedException {
+    MonoTime began = tasks.now();
+    if (!resync.laggingVolumes().isEmpty()) {
+      awaitResync(DaemonUnit.stopDeadline().map(limit -> began.plus(limit.forResync())));
+    }
+    status.accept("leaving the cluster");
+    loop.accept(new CoreEvent.LeaveRequested());
+    // Most stops are over before systemd needs to be asked.
+    Optional<StopDeadline> deadline =
+        hasEndedBy(began.plus(Duration.ofSeconds(30)))
+            ? Optional.empty()
+            : DaemonUnit.stopDeadline();
+    if (deadline.isPresent() && !hasEndedBy(began.plus(deadline.get().forMigrations()))) {
+      LOG.warn(
+          "systemd's stop timeout is near, so the remaining VMs are shut down instead of migrated");
+      shutDownGuests.accept(began.plus(deadline.get().forGuests()));
+    }
+    ended.await();
+  }
+
+  private void awaitResync(Optional<MonoTime> deadline) throws InterruptedException {
+    String text =
+        "waiting until another server has a current replica of "
+            + Phrases.few(resync.laggingVolumes(), 3, ", ");
+    LOG.info(text);
+    status.accept(text);
+    String cause = "the resynchronization does not advance";
+    while (resync.continues() && !hasEndedBy(tasks.now().plus(POLL))) {
+      if (deadline.filter(end -> end.before(tasks.now())).isPresent()) {
+        cause = "the resynchronization takes longer than systemd allows";
+        break;
+      }
+    }
+    if (!resync.awaitedVms().isEmpty() && !resync.laggingVolumes().isEmpty()) {
+      LOG.warn("shutting down {}, because {}", Phrases.list(resync.awaitedVms()), cause);
+      if (tasks.latest().format() >= Formats.SERVER_MAINTENANCE) {
+        loop.accept(
+            new CoreEvent.OperationRemarked(
+                new OperationNote.NotMigrated(resync.awaitedVms(), cause)));
+      }
+    }
+  }
+
+  private boolean hasEndedBy(MonoTime time) throws InterruptedException {
+    return ended.await(time.since(tasks.now()).toMillis(), TimeUnit.MILLISECONDS);
+  }
+}
