@@ -38,7 +38,8 @@ public record JobContext(
     BiFunction<ResourceId, NodeName, ResourceStatus.State> state,
     ConfigurationCheck configuration,
     int format,
-    JobTypes types) {
+    JobTypes types,
+    MovePlanner moves) {
 
   /** Checks a new configuration as {@code hactl apply} does. */
   @FunctionalInterface
@@ -69,7 +70,8 @@ public record JobContext(
         state,
         configuration,
         format,
-        types);
+        types,
+        moves);
   }
 
   public JobLocks locks() {

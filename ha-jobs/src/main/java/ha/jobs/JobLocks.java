@@ -61,11 +61,7 @@ public record JobLocks(JobTypes types, List<Job> jobs) {
   List<Job> admit(Job job, boolean upgraded) throws Refusal {
     List<Job> displaced = new ArrayList<>();
     for (Job other : jobs) {
-      boolean givesWay =
-          upgraded
-              && other.isAutomatic()
-              && priority(job) == JobPriority.REQUEST
-              && priority(other) != JobPriority.REQUEST;
+      boolean givesWay = upgraded && priority(job) == JobPriority.REQUEST && givesWay(other);
       for (Claim wanted : claims(job).toList()) {
         boolean conflicts = claims(other).anyMatch(wanted::conflictsWith);
         if (conflicts && givesWay) {
@@ -77,6 +73,10 @@ public record JobLocks(JobTypes types, List<Job> jobs) {
       }
     }
     return displaced.stream().distinct().toList();
+  }
+
+  boolean givesWay(Job job) {
+    return job.isAutomatic() && priority(job) != JobPriority.REQUEST;
   }
 
   /** The lock that the controller must see. */

@@ -1,8 +1,10 @@
 package ha.setup;
 
 import ha.model.NodeName;
+import ha.model.vm.VmRecord;
 import ha.setup.preflight.PreflightIssue;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -31,4 +33,14 @@ public interface ClusterYaml {
 
   /** Makes the nodes accept a new node's key. Called only if {@link #keys} is not empty. */
   default void accept(String node, String key) {}
+
+  /** The VMs that the new server must be able to run. */
+  default List<VmRecord> vms() {
+    return List.of();
+  }
+
+  /** The name of the node whose entry this server takes over, if it has another name. */
+  default Optional<String> formerName() {
+    return Optional.empty();
+  }
 }

@@ -2,6 +2,8 @@ package ha.setup;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.membership.links.KnownKeys;
+import ha.model.vm.HypervisorType;
+import ha.setup.preflight.CpuSupport;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.LinkProbe;
 import ha.setup.preflight.PreflightIssue;
@@ -54,6 +56,11 @@ public sealed interface JoinMessage {
 
   /** Applicant: the response to {@link AskTime}. */
   record TimeTold(Instant time) implements JoinMessage {}
+
+  /** Only for a server that knows format 9. */
+  record AskCpu(HypervisorType hypervisor, List<String> models) implements JoinMessage {}
+
+  record CpuTold(CpuSupport cpu) implements JoinMessage {}
 
   /** Host: open the link test sockets on the addresses in {@code own}. */
   record ListenOnLinks(List<String> own, List<String> peers, int port, String token)

@@ -18,6 +18,7 @@ import ha.setup.JoinMessage.Show;
 import ha.setup.JoinMessage.StartDaemon;
 import ha.setup.JoinMessage.TimeTold;
 import ha.setup.JoinMessage.TryBmc;
+import ha.setup.preflight.CpuSupport;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
@@ -142,6 +143,8 @@ public final class JoiningServer {
       case JoinMessage.BecomeWitness _ ->
           throw refuse(connection, "this code is for a witness", "run: hactl join --witness");
       case AskTime _ -> connection.say(new TimeTold(clock.instant()));
+      case JoinMessage.AskCpu ask ->
+          connection.say(new JoinMessage.CpuTold(CpuSupport.here(ask.hypervisor(), ask.models())));
       case ListenOnLinks listen -> tryLinks(listen, connection);
       case Keep(List<SetupFile> files) -> {
         for (SetupFile file : files) {

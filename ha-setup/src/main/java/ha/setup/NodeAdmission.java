@@ -5,6 +5,8 @@ import ha.membership.links.NodeKey;
 import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.vm.HypervisorType;
+import ha.model.vm.VmRecord;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import ha.setup.BmcProtocolChoice.ChosenProtocol;
@@ -23,6 +25,7 @@ import ha.setup.JoinMessage.SendOnLinks;
 import ha.setup.JoinMessage.StartDaemon;
 import ha.setup.JoinMessage.TimeTold;
 import ha.setup.JoinMessage.TryBmc;
+import ha.setup.preflight.CpuSupport;
 import ha.setup.preflight.HostComparison;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.LinkProbe;
@@ -88,6 +91,9 @@ public final class NodeAdmission {
     if (cluster.misses(there.name())) {
       questions.dialogue().say(replacement());
     }
+    cluster
+        .formerName()
+        .ifPresent(old -> questions.dialogue().say(there.name() + " replaces " + old));
     boolean welcome =
         questions.prepared()
             ? questions.ask("admit", "", answer -> "").equals(there.name())
@@ -138,6 +144,9 @@ public final class NodeAdmission {
           return all;
         });
     checks.check("The clocks agree", this::clocks);
+    if (!cluster.vms().isEmpty() && there.knowsFormat() >= Formats.SERVER_MAINTENANCE) {
+      checks.check("The CPU of " + there.name() + " can run the VMs", this::cpus);
+    }
     List<String> links = links();
     checks.check(
         "Each link carries full-size packets in both directions",
@@ -178,6 +187,18 @@ public final class NodeAdmission {
                 "hactl check /etc/had/" + FirstServer.DEFINITIONS));
   }
 
+  private List<PreflightIssue> cpus() throws SetupFailure {
+    List<VmRecord> vms = cluster.vms();
+    HypervisorType hypervisor = vms.getFirst().hypervisor();
+    return connection
+        .ask(
+            new JoinMessage.AskCpu(hypervisor, CpuSupport.modelsOf(vms)),
+            JoinMessage.CpuTold.class,
+            WORK)
+        .cpu()
+        .issues(there.name(), CpuSupport.here(hypervisor, List.of()).vendor(), vms);
+  }
+
   private List<PreflightIssue> clocks() throws SetupFailure {
     Instant asked = clock.instant();
     Instant theirs = connection.ask(new AskTime(), TimeTold.class, WORK).time();
@@ -188,7 +209,9 @@ public final class NodeAdmission {
   private List<String> links() throws SetupFailure {
     Definitions definitions = definitions();
     var known = definitions.nodes().get(new NodeName(there.name()));
-    if (known != null && known.links().size() == ownLinks(definitions).size()) {
+    if (known != null
+        && cluster.formerName().isEmpty()
+        && known.links().size() == ownLinks(definitions).size()) {
       return known.links();
     }
     List<HostComparison.CommonNetwork> common = HostComparison.links(here, there);

@@ -258,7 +258,9 @@ public record VmPlanner(
         && !spec.storageNodes().isEmpty()
         && !spec.storageNodes().containsAll(volume.get().nodes())) {
       throw new InvalidVmException(
-          "the disks cannot move to other nodes; set 'storage.nodes' to " + volume.get().nodes());
+          "the disks cannot move to other nodes; set 'storage.nodes' to "
+              + volume.get().nodes()
+              + ", or replace a server with hactl init --replace");
     }
   }
 }

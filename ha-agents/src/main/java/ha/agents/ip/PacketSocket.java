@@ -14,7 +14,7 @@ import java.util.Optional;
  * writes the link-layer header. Needs root or CAP_NET_RAW. Stays in the network namespace of the
  * thread that opened it. Not thread-safe.
  */
-final class PacketSocket implements AutoCloseable {
+public final class PacketSocket implements AutoCloseable {
   /** EtherTypes: IEEE 802 Numbers of the IANA. */
   static final int ARP = 0x0806;
 
@@ -63,7 +63,7 @@ final class PacketSocket implements AutoCloseable {
    *
    * @throws IOException if that is not permitted or there is no such interface
    */
-  static PacketSocket open(int protocol, int interfaceIndex) throws IOException {
+  public static PacketSocket open(int protocol, int interfaceIndex) throws IOException {
     PacketSocket socket = new PacketSocket(protocol, interfaceIndex);
     try {
       if (protocol == IPV6) {
@@ -127,7 +127,7 @@ final class PacketSocket implements AutoCloseable {
    *
    * @throws IOException if the interface is gone or down
    */
-  Optional<byte[]> receive() throws IOException {
+  public Optional<byte[]> receive() throws IOException {
     try {
       int length = (int) call(RECEIVE, descriptor, buffer, (long) LARGEST_PACKET, MSG_DONTWAIT);
       return Optional.of(buffer.asSlice(0, length).toArray(ValueLayout.JAVA_BYTE));

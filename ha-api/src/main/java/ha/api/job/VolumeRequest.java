@@ -7,6 +7,7 @@ import ha.model.ResourceId;
 import ha.model.backup.BackupManifest;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.BackupSubject.SubjectKind;
+import ha.model.job.PatchDetail;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmSpec;
@@ -360,6 +361,41 @@ public sealed interface VolumeRequest {
    * @param present whether the node has a file with the image's name and size
    */
   record SyncImage(String name, NodeName node, boolean present) implements ImageRequest {}
+
+  /**
+   * Takes these servers down in this order, or all servers if the list is empty. It needs format 9.
+   */
+  record PatchServers(List<NodeName> nodes, PatchDetail.PatchMode mode) implements VolumeRequest {
+    public PatchServers {
+      nodes = List.copyOf(nodes);
+    }
+  }
+
+  /**
+   * Tests two servers with a temporary VM. It needs format 9.
+   *
+   * @param last the server that is powered off last, because a person follows the job there
+   * @param powerOff false omits the tests that can power off a server
+   * @param acceptRisk runs those tests although other resources are running
+   * @param cables adds the tests in which a person pulls cables
+   */
+  record RunDrill(
+      StorageTarget target,
+      Optional<HypervisorType> hypervisor,
+      Optional<String> bridge,
+      Optional<NodeName> last,
+      boolean powerOff,
+      boolean acceptRisk,
+      boolean cables)
+      implements VolumeRequest {
+    @Override
+    public Optional<VmHost.VmQuery> vmQuery() {
+      return Optional.of(new VmHost.VmQuery(hypervisor, Optional.empty(), Optional.empty(), false));
+    }
+  }
+
+  /** Copies a VM to a directory of {@code node}. It needs format 9. */
+  record ExportVm(ResourceId name, NodeName node, String directory) implements VolumeRequest {}
 
   /** Sets up SSH for live migration between the two nodes of a volume. */
   record SetUpSsh(ResourceId name) implements VolumeRequest {}

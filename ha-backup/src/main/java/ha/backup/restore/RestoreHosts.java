@@ -32,6 +32,11 @@ record RestoreHosts(VmHosts hosts, ClusterRecord record, List<String> warnings) 
         }
       }
     }
+    if (Versions.ORDER.compare(values.getOrDefault(VmSpec.MACHINE_TYPE, ""), hosts.machineType())
+        > 0) {
+      values.put(VmSpec.MACHINE_TYPE, hosts.machineType());
+      warnings.add("QEMU is older here, so 'machine-type' changes to " + hosts.machineType() + ".");
+    }
     VmSpec bridged = new VmSpec(spec.disks(), spec.networks(), spec.cloudInit(), values);
     return new SavedIso(record, warnings).removedIfMissing(bridged, !hosts.hasIso());
   }

@@ -24,6 +24,7 @@ import ha.jobs.JobDecision;
 import ha.jobs.JobDraft;
 import ha.jobs.JobLeader;
 import ha.jobs.JobTypes;
+import ha.jobs.MovePlanner;
 import ha.jobs.NodeServices;
 import ha.jobs.runtime.NodeSteps;
 import ha.model.NodeName;
@@ -41,8 +42,11 @@ import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.syntax.FindingCode;
 import ha.storage.plan.VolumeJobs;
 import ha.storage.plan.VolumeRequests;
+import ha.vm.drill.DrillJobs;
+import ha.vm.export.ExportJobs;
 import ha.vm.image.ImageJobs;
 import ha.vm.plan.VmJobTypes;
+import ha.vm.reboot.PatchJobs;
 import ha.vm.snapshot.SnapshotJobs;
 import java.time.Instant;
 import java.util.HashMap;
@@ -64,6 +68,9 @@ final class TestLeader {
               VmJobTypes.TYPES,
               ImageJobs.TYPES,
               SnapshotJobs.TYPES,
+              PatchJobs.TYPES,
+              DrillJobs.TYPES,
+              ExportJobs.TYPES,
               BackupJobs.TYPES,
               RestoreJobs.TYPES),
           List.of(SnapshotReserve::protect, VolumeRequests::warnOfSingleReplica));
@@ -144,7 +151,8 @@ final class TestLeader {
           return List.of(new LedgerEntry.DefinitionsApplied(now, yaml, author, reason));
         },
         !upgraded ? 5 : !typedVms ? 6 : newestFormat ? 9 : singleReplicas ? 8 : 7,
-        TYPES);
+        TYPES,
+        MovePlanner.NONE);
   }
 
   JobAnswer submit(VolumeRequest request, boolean dryRun, List<HostInventory> hosts)

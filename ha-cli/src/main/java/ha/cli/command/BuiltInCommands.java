@@ -41,7 +41,9 @@ import ha.cli.command.support.CommandGroup;
 import ha.cli.command.upgrade.UpgradeCommand;
 import ha.cli.command.vm.ImageCommands;
 import ha.cli.command.vm.VmCommands;
+import ha.cli.command.volume.DrillCommand;
 import ha.cli.command.volume.JobsCommand;
+import ha.cli.command.volume.PatchCommand;
 import ha.cli.command.volume.VolumeCommands;
 import ha.cli.report.ReportCommand;
 import ha.cli.setup.InitCommand;
@@ -86,6 +88,8 @@ public final class BuiltInCommands implements CommandCatalog {
           "standby",
           "unstandby",
           "maintenance",
+          "patch",
+          "drill",
           "shutdown",
           "upgrade",
           "ticket",
@@ -147,6 +151,8 @@ public final class BuiltInCommands implements CommandCatalog {
       case "standby" -> new StandbyCommands(context).new Standby();
       case "unstandby" -> new StandbyCommands(context).new Unstandby();
       case "maintenance" -> new MaintenanceCommand(context);
+      case "patch" -> new PatchCommand(context);
+      case "drill" -> new DrillCommand(context);
       case "shutdown" -> new ShutdownCommand(context);
       case "upgrade" -> new UpgradeCommand(context);
       case "ticket" -> TicketCommands.group(context);

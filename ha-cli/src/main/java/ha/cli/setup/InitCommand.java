@@ -38,8 +38,8 @@ import picocli.CommandLine.Option;
     name = "init",
     description = {
       "Create a cluster on this server and wait for the second server to join. On a node of a"
-          + " running cluster, this command adds another server, or a tie-breaker (--witness,"
-          + " --nas).",
+          + " running cluster, this command adds or replaces a server, or adds a tie-breaker"
+          + " (--witness, --nas).",
       "Asks for the settings that it cannot detect, and shows the command to run on the other"
           + " server.",
       "If it is interrupted, run it again. Completed steps are kept."
@@ -52,6 +52,7 @@ public final class InitCommand implements Callable<Integer> {
   private JoinCodeOwner codeOwner = new JoinCodeOwner();
 
   @Mixin private final SetupOptions options = new SetupOptions();
+  @Mixin private final ServerReplacement replacement = new ServerReplacement();
 
   @Option(
       names = "--single",
@@ -106,6 +107,9 @@ public final class InitCommand implements Callable<Integer> {
           SetupCode.ANSWER_INVALID,
           "a witness needs two servers",
           "omit --single, or add the witness later");
+    }
+    if (!replacement.prepare(context, running.isPresent() && !single && !tieBreaker)) {
+      return ExitCode.FAILED;
     }
     if (single) {
       return startAlone(new FirstServer(questions, machine, here), cluster);
@@ -172,12 +176,16 @@ public final class InitCommand implements Callable<Integer> {
     }
     SetupCheck check = new SetupCheck(context, questions);
     check.awaitWhole();
-    if (wasAlone) {
+    if (wasAlone || replacement.renames(joined.get())) {
       cluster.write(
           new SecondVote(joined.get()).grantedIn(cluster.read()), joined.get() + " gets its vote");
     }
     if (cluster.inForce()) {
       check.tellOthers(joined.get(), machine.read("secrets/" + joined.get() + "-bmc").orElse(""));
+      int code = replacement.replicate(context, dialogue, joined.get());
+      if (code != ExitCode.OK) {
+        return code;
+      }
     }
     return check.of(here.name(), joined.get());
   }
@@ -265,7 +273,12 @@ public final class InitCommand implements Callable<Integer> {
       throws SetupFailure {
     NodeAdmission admission =
         new NodeAdmission(
-            questions, machine, here, cluster, context.surroundings().clock(), applicant);
+            questions,
+            machine,
+            here,
+            replacement.viewFor(applicant.facts().name(), cluster, dialogue),
+            context.surroundings().clock(),
+            applicant);
 
     if (!admission.welcome(applicant.from())) {
       return false;

@@ -8,6 +8,7 @@ import ha.api.NodeKeyList;
 import ha.api.NodeStatus;
 import ha.api.Queries;
 import ha.api.Reply;
+import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -15,6 +16,7 @@ import ha.cli.Session;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ledger.Revision;
+import ha.model.vm.VmRecord;
 import ha.setup.ClusterYaml;
 import ha.setup.SetupFailure;
 import ha.setup.preflight.PreflightIssue;
@@ -171,5 +173,14 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
   @Override
   public boolean inForce() {
     return true;
+  }
+
+  @Override
+  public List<VmRecord> vms() {
+    return session
+        .attempt(Endpoints.MANAGED_VOLUMES)
+        .done()
+        .map(ManagedVolumeList::vms)
+        .orElse(List.of());
   }
 }

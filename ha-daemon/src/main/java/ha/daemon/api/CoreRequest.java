@@ -112,7 +112,7 @@ record CoreRequest<Q extends Record>(
   }
 
   JobHandler jobs() {
-    return new JobHandler(view, applyHandler);
+    return new JobHandler(view, applyHandler, decider);
   }
 
   private Optional<ApiError> lacks(AccessRole role) {

@@ -7,9 +7,11 @@ import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.JobMessages.StepReport;
 import ha.daemon.api.config.ApplyHandler;
 import ha.daemon.api.config.JobFeatures;
+import ha.daemon.api.evacuation.LiveMoves;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.InstanceStates;
 import ha.daemon.call.CallResult;
+import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.state.NodeReport;
 import ha.jobs.JobContext;
 import ha.jobs.JobDecision;
@@ -25,7 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Connects the leader's requests about jobs to the job engine. */
-record JobHandler(ApiView view, ApplyHandler apply) {
+record JobHandler(ApiView view, ApplyHandler apply, Decider decider) {
   CallResult submit(JobSubmission submission, String author) throws Refusal {
     return committed(new JobDraft(context(), submission, author).decide(apply::diff));
   }
@@ -72,6 +74,7 @@ record JobHandler(ApiView view, ApplyHandler apply) {
                 view.reports().getOrDefault(node, NodeReport.EMPTY), resource.value()),
         (yaml, author, reason) -> apply.entries(yaml, author, reason, view),
         view.format(),
-        JobFeatures.ALL);
+        JobFeatures.ALL,
+        new LiveMoves(view, definitions, decider));
   }
 }

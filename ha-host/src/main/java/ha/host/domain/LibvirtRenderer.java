@@ -55,7 +55,7 @@ final class LibvirtRenderer implements VmRenderer {
             firmware.metadata(),
             spec.memoryBytes() >> 20,
             spec.cpus(),
-            vm.platform().machineType(),
+            vm.machineType(),
             firmware.loader(),
             (spec.isWindows() ? HYPER_V : "") + firmware.features(),
             platform(vm),

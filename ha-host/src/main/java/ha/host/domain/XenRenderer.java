@@ -57,6 +57,9 @@ public final class XenRenderer implements VmRenderer {
     if (vm.spec().cpuModel().isPresent()) {
       return List.of("Xen has no named CPU models; remove 'cpu-model'");
     }
+    if (vm.spec().value(VmSpec.MACHINE_TYPE).isPresent()) {
+      return List.of("'machine-type' does not apply to Xen; remove it");
+    }
     if (vm.spec().flag("discard")) {
       return List.of("'discard' does not apply to Xen; remove it");
     }

@@ -10,6 +10,7 @@ import ha.jobs.JobSchedule;
 import ha.jobs.JobSchedule.DueRequest;
 import ha.jobs.JobSchedule.PerCheck;
 import ha.model.MonoTime;
+import ha.model.job.JobDetail;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -54,7 +55,11 @@ final class ScheduleRunner {
   }
 
   private void check(CoreSnapshot state) {
-    if (checking.getAndSet(true)) {
+    if (state
+            .record()
+            .activeJobs()
+            .anyMatch(job -> job.plan().detail().filter(JobDetail::pausesSchedules).isPresent())
+        || checking.getAndSet(true)) {
       return;
     }
     try {

@@ -125,6 +125,34 @@ public enum JobAction {
       "record the new replica of %s as outdated, and let the cluster start it", Trait.PLAIN),
   ADD_PEER("connect %s to its second replica", Trait.INTERRUPTIBLE),
 
+  CHECK_EXPORT("check the directory for the export of %s", Trait.FAILS_IF_OFF),
+  EXPORT_DISKS("copy the disks of %s", Trait.FAILS_IF_OFF),
+  FINISH_EXPORT("write the definition of %s", Trait.FAILS_IF_OFF),
+  DISCARD_EXPORT("delete the incomplete export of %s", Trait.SKIPPED_IF_OFF),
+  NOTE_BOOT("check that the daemon can restart %s", Trait.FAILS_IF_OFF),
+  DRAIN_NODE("check that %s can go down, and request the migrations", Trait.INTERRUPTIBLE),
+  WAIT_UNTIL_DRAINED("wait until %s runs no VM, and no other job is active", Trait.INTERRUPTIBLE),
+  INSTALL_UPDATES("install the distribution's updates", Trait.FAILS_IF_OFF),
+  REBOOT_NODE("reboot the server", Trait.ENDS_IF_OFF),
+  WAIT_FOR_MANUAL_REBOOT("wait until you have worked on %s and rebooted it", Trait.ENDS_IF_OFF),
+  RETIRE_NODE("disable the daemon, and power off the server", Trait.ENDS_IF_OFF),
+  WAIT_FOR_NODE("wait until %s has rejoined", Trait.INTERRUPTIBLE),
+  WAIT_FOR_REDUNDANCY("wait until all replicas are in sync", Trait.INTERRUPTIBLE),
+  RETURN_VMS("request the migrations back to the former servers", Trait.INTERRUPTIBLE),
+  WAIT_UNTIL_RETURNED("wait until the VMs are back", Trait.INTERRUPTIBLE),
+  DRILL_CHECK_FENCING("query the fence devices of %s", Trait.FAILS_IF_OFF),
+  DRILL_CREATE("create the test VM %s", Trait.FAILS_IF_OFF),
+  DRILL_PLACE("move the test VM to %s", Trait.INTERRUPTIBLE),
+  DRILL_READY("check that the cluster would survive the loss of %s", Trait.INTERRUPTIBLE),
+  DRILL_MIGRATE("migrate the test VM away from %s", Trait.FAILS_IF_OFF),
+  DRILL_RESTORE("back up the test VM while it runs on %s, and restore it", Trait.FAILS_IF_OFF),
+  DRILL_ARM_CRASH("prepare the crash of the daemon on %s", Trait.FAILS_IF_OFF),
+  DRILL_CRASH("crash the daemon on %s", Trait.FAILS_IF_OFF),
+  DRILL_FENCE("power %s off and on through its fence device", Trait.FAILS_IF_OFF),
+  DRILL_CABLE("unplug the network cable of %s for two minutes", Trait.FAILS_IF_OFF),
+  DRILL_POWER("unplug the power cords of %s for two minutes, then power it on", Trait.FAILS_IF_OFF),
+  DRILL_VERIFY("restart the test VM, which reads all its records", Trait.FAILS_IF_OFF),
+  DRILL_CLEAN_UP("delete the test VM %s and its backups", Trait.ONE_NODE),
   MEASURE_DISK("measure the bare disk", Trait.INTERRUPTIBLE),
   MEASURE_ONE_WRITER("measure one writer", Trait.INTERRUPTIBLE),
   MEASURE_TWO_WRITERS("measure two writers on one volume", Trait.INTERRUPTIBLE),
@@ -138,7 +166,9 @@ public enum JobAction {
     /** Interruptible. The step fails if one of its nodes is fenced or shuts down. */
     FAILS_IF_OFF,
     /** A cleanup that a node which is fenced or has shut down does when it returns. */
-    SKIPPED_IF_OFF
+    SKIPPED_IF_OFF,
+    /** Interruptible. The step takes its node down, and is complete when the node is off. */
+    ENDS_IF_OFF
   }
 
   private final String text;
@@ -161,14 +191,16 @@ public enum JobAction {
 
   /** False if the job does not wait for a node that is fenced or has shut down. */
   public boolean waitsForOfflineNode() {
-    return trait != Trait.FAILS_IF_OFF && trait != Trait.SKIPPED_IF_OFF;
+    return trait != Trait.FAILS_IF_OFF && !skipsOfflineNode();
   }
 
   public boolean skipsOfflineNode() {
-    return trait == Trait.SKIPPED_IF_OFF;
+    return trait == Trait.SKIPPED_IF_OFF || trait == Trait.ENDS_IF_OFF;
   }
 
-  /** True if only the node with the Primary can do it. The step ends when one node has done it. */
+  /**
+   * True if only one node can do it, such as the Primary. The step ends when one node has done it.
+   */
   public boolean needsOneNode() {
     return trait == Trait.ONE_NODE;
   }

@@ -6,7 +6,10 @@ import java.util.Optional;
 /** The part of a {@link JobPlan} that only one family of jobs has. It needs format 8. */
 public sealed interface JobDetail
     permits BackupDetail,
+        DrillDetail,
+        ExportDetail,
         ImageDetail,
+        PatchDetail,
         PruneDetail,
         RepairDetail,
         RestoreDetail,
@@ -18,5 +21,10 @@ public sealed interface JobDetail
   /** The snapshot that the job takes, reads or deletes. It is kept while the job is active. */
   default Optional<SnapshotSpec> snapshot() {
     return Optional.empty();
+  }
+
+  /** True if no scheduled job may start meanwhile, because a server will go down. */
+  default boolean pausesSchedules() {
+    return false;
   }
 }

@@ -91,7 +91,10 @@ public record JobPlan(
     SYNC_IMAGE,
     REMOVE_IMAGE,
     REPLICATE,
-    REPAIR_BACKUPS
+    REPAIR_BACKUPS,
+    PATCH,
+    DRILL,
+    EXPORT_VM
   }
 
   /** Such as {@code volume create web}. */

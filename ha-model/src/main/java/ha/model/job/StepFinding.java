@@ -4,7 +4,9 @@ package ha.model.job;
 public sealed interface StepFinding
     permits BackupDetail.FileStored,
         BackupDetail.ManifestStored,
+        DrillDetail.DrillResult,
         ImageDetail.ImageStored,
+        PatchDetail.BootNoted,
         PruneDetail.BackupsDeleted,
         PruneDetail.BrokenBackupsDeleted,
         RestoreTestDetail.BootSkipped,

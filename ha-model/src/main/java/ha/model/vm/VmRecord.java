@@ -33,6 +33,11 @@ public record VmRecord(
     return spec.hypervisor();
   }
 
+  /** The type for the next start. */
+  public String machineType() {
+    return spec.value(VmSpec.MACHINE_TYPE).orElse(platform.machineType());
+  }
+
   public List<VmDevice> attached(DeviceType type) {
     return devices.stream().filter(device -> device.type() == type && !device.detached()).toList();
   }

@@ -42,6 +42,7 @@ public record VmSpec(
 
   public static final String MEMORY = "memory";
   public static final String CPUS = "cpus";
+  public static final String MACHINE_TYPE = "machine-type";
   public static final String FREEZE = "freeze";
   public static final String ISO = "iso";
   public static final String RAW = "raw";

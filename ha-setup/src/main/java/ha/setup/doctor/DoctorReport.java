@@ -52,6 +52,14 @@ public record DoctorReport(
       List<Code> ignore) {
     List<DoctorFinding> all = new ArrayList<>(ClusterDiagnosis.of(facts));
     sizes.map(SizeDiagnosis::findings).ifPresent(all::addAll);
+    sizes
+        .flatMap(known ->
+            MachineTypes.aging(
+                known.managed().vms().stream()
+                    .filter(vm -> known.definitions().vms().containsKey(vm.name()))
+                    .toList(),
+                facts.checkups().values()))
+        .ifPresent(all::add);
     HostDiagnosis.of(facts, maxBackupAge).stream()
         .filter(finding -> !isInStatus(finding, facts.status()))
         .forEach(all::add);

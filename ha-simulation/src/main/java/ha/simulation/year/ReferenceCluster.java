@@ -16,6 +16,7 @@ import ha.jobs.JobDecision;
 import ha.jobs.JobDraft;
 import ha.jobs.JobSchedule;
 import ha.jobs.LeaderStep;
+import ha.jobs.MovePlanner;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -202,7 +203,8 @@ final class ReferenceCluster {
         (yaml, author, reason) ->
             List.of(new LedgerEntry.DefinitionsApplied(clock(), yaml, author, reason)),
         Build.NEWEST,
-        JobFeatures.ALL);
+        JobFeatures.ALL,
+        MovePlanner.NONE);
   }
 
   JobAnswer submit(VolumeRequest request, String author) throws Refusal {

@@ -78,11 +78,16 @@ public final class VolumePlans {
     return plan;
   }
 
-  /** The last replica of {@code volume} is the new one. */
-  static JobPlan addReplica(ManagedVolume volume) {
+  /** The last replica of {@code volume} is the new one. It {@code exists} if its disk has moved. */
+  static JobPlan addReplica(ManagedVolume volume, boolean exists) {
     VolumePlans plan = new VolumePlans();
     List<NodeName> node = List.of(volume.nodes().getLast());
-    plan.addEmptyReplica(volume, node);
+    if (exists) {
+      // This step fails unless the logical volume has the volume's ID.
+      plan.addPerDisk(JobAction.PROTECT, volume, node);
+    } else {
+      plan.addEmptyReplica(volume, node);
+    }
     plan.addIf(volume.seed().isPresent(), JobAction.WRITE_SEED, volume, node);
     plan.add(JobAction.WRITE_CONFIGURATION, volume, node);
     plan.add(JobAction.ADD_REPLICA, volume, LEADER);

@@ -42,6 +42,11 @@ public record VolumeReplication(
     if (holders.size() == 1) {
       return Optional.of(addReplica(volume, holders.getFirst()));
     }
+    if (request.node().filter(node -> !holders.contains(node)).isPresent()) {
+      throw Refusal.invalid(
+          "'%s' already has its replicas on %s".formatted(volume.name(), Phrases.all(holders)),
+          "to move one to " + request.node().get() + ", first remove its server from the cluster");
+    }
     for (ManagedVolume.Backing replica : volume.replicas()) {
       if (size(replica).isEmpty() && request.node().orElse(replica.node()).equals(replica.node())) {
         requireActive(replica.node());
@@ -87,9 +92,44 @@ public record VolumeReplication(
       known.requireNoJob(replica);
       before.addAll(known.removal(replica).steps());
     }
-    ManagedVolume next = allocated(volume.onlyOn(source), node, old);
+    Optional<ManagedVolume> moved =
+        old.isEmpty() ? withMovedDisk(volume, source, node) : Optional.empty();
+    ManagedVolume next =
+        moved.isPresent() ? moved.get() : allocated(volume.onlyOn(source), node, old);
     draft.check(new VolumeResources(context, next).allowedOnReplicas());
-    return job(before, VolumePlans.addReplica(next), old);
+    return job(before, VolumePlans.addReplica(next, moved.isPresent()), old);
+  }
+
+  /**
+   * Present if the node has the data disk of the removed server. DRBD then copies only the changes.
+   */
+  private Optional<ManagedVolume> withMovedDisk(
+      ManagedVolume volume, NodeName source, NodeName node) throws Refusal {
+    if (volume.isSingle()) {
+      return Optional.empty();
+    }
+    String address =
+        NewVolumes.address(
+            preflight.storageHost(node, volume.fileSystem()),
+            link(volume.on(source).orElseThrow()));
+    ManagedVolume next = volume.onlyOn(source);
+    for (int number : volume.numbers()) {
+      ManagedVolume disk = volume.disk(number);
+      ManagedVolume.Backing former = disk.peerOf(disk.on(source).orElseThrow());
+      var found =
+          new ManagedVolume.Backing(
+              node, address, former.volumeGroup(), former.logicalVolume(), Optional.empty());
+      if (size(found).orElse(0L) < disk.backingBytes()) {
+        return Optional.empty();
+      }
+      next = next.withDisk(number, next.disk(number).with(found));
+    }
+    return Optional.of(next);
+  }
+
+  private Optional<Integer> link(ManagedVolume.Backing source) throws Refusal {
+    int used = preflight.host(source.node()).addresses().indexOf(source.address());
+    return request.target().link().or(() -> Optional.of(used).filter(index -> index >= 0));
   }
 
   private NodeName destination(ManagedVolume volume, NodeName source) throws Refusal {
@@ -140,13 +180,7 @@ public record VolumeReplication(
         .flatMap(replica -> replica.disks().stream())
         .forEach(disk -> space.release(disk.replicas().getFirst()));
     HostInventory source = preflight.host(volume.nodes().getFirst());
-    Optional<Integer> link =
-        request
-            .target()
-            .link()
-            .or(() ->
-                Optional.of(source.addresses().indexOf(volume.replicas().getFirst().address()))
-                    .filter(index -> index >= 0));
+    Optional<Integer> link = link(volume.replicas().getFirst());
     ManagedVolume next = volume;
     for (int number : volume.numbers()) {
       ManagedVolume disk = volume.disk(number);

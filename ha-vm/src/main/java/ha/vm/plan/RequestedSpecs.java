@@ -58,7 +58,12 @@ public final class RequestedSpecs {
     put.accept(disk + ".image-node", file.map(DiskImage::node));
     put.accept(disk + ".image-member", file.flatMap(DiskImage::member));
     put.accept(
-        "storage.nodes", lines(nodes).filter(_ -> request.volume().isEmpty() && nodes.size() > 1));
+        "storage.nodes",
+        lines(nodes)
+            .filter(_ ->
+                request.volume().isEmpty()
+                    && nodes.size() > 1
+                    && !request.target().nodes().isEmpty()));
     put.accept("storage.volume-group", request.target().volumeGroup());
     put.accept("storage.link", request.target().link());
     CloudInitSettings guest = request.cloudInit().orElse(CloudInitSettings.NONE);

@@ -197,6 +197,9 @@ final class TypedVmJob {
     }
     hosts.requireMemory(spec.memoryBytes());
     hosts.requireFirmware(spec);
+    if (spec.value(VmSpec.MACHINE_TYPE).isPresent()) {
+      hosts.requireMachineType(spec.value(VmSpec.MACHINE_TYPE).get());
+    }
     for (String network : spec.networks()) {
       hosts.bridge(Optional.of(spec.bridge(network)));
     }

@@ -155,7 +155,7 @@ public final class VmHosts {
         .toList();
   }
 
-  HypervisorType hypervisor() {
+  public HypervisorType hypervisor() {
     return hosts.firstEntry().getValue().hypervisor();
   }
 
@@ -167,11 +167,21 @@ public final class VmHosts {
   }
 
   /** The older one, because a newer QEMU supports the older machine types too. */
-  private String machineType() {
+  public String machineType() {
     return facts.values().stream()
         .map(HypervisorFacts::machineType)
         .min(Versions.ORDER)
         .orElseThrow();
+  }
+
+  /** A type without a version would differ between the nodes after an upgrade of one. */
+  void requireMachineType(String wanted) throws Refusal {
+    if (hypervisor() != HypervisorType.XEN
+        && (!wanted.startsWith("pc-q35-") || Versions.ORDER.compare(wanted, machineType()) > 0)) {
+      throw unsuitable(
+          "'" + wanted + "' is not a versioned q35 machine type that both nodes support",
+          Fix.advice("use " + machineType() + ", or first upgrade QEMU on both nodes"));
+    }
   }
 
   private String cpuModel(Optional<String> wanted) throws Refusal {

@@ -30,6 +30,7 @@ import ha.model.job.JobStep;
 import ha.model.job.VmTarget;
 import ha.model.message.Coded;
 import ha.model.message.Fix;
+import ha.model.vm.HypervisorType;
 import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
@@ -222,7 +223,7 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
   private Optional<JobPlan> change(ChangeVm request) throws Refusal, InvalidVmException {
     ResourceId name = request.name();
     VmSpec old = configured(name);
-    VmSpec spec = written(name, RequestedSpecs.changed(old, request));
+    VmSpec spec = written(name, withMachineType(name, RequestedSpecs.changed(old, request)));
     VmSpec restarting =
         spec.with(VmSpec.RESTART_SERIAL, Integer.toString(spec.restartSerial() + 1));
     if (request.restart() && restarts(name, restarting)) {
@@ -266,6 +267,18 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
       }
     }
     return Optional.of(job.plan(restart || startsWhenCreated(name), request.deleteDisk()));
+  }
+
+  /** Resolves "latest". An offline node may have an older QEMU, so both must answer. */
+  private VmSpec withMachineType(ResourceId name, VmSpec spec) throws Refusal {
+    if (!spec.value(VmSpec.MACHINE_TYPE).equals(Optional.of("latest"))
+        || spec.hypervisor() == HypervisorType.XEN) {
+      return spec;
+    }
+    List<NodeName> nodes = new KnownVolumes(preflight).existing(spec.volume(name)).nodes();
+    return spec.with(
+        VmSpec.MACHINE_TYPE,
+        new VmHosts(preflight, nodes, Optional.of(spec.hypervisor())).machineType());
   }
 
   /** A VM that the user is stopping stays stopped. */

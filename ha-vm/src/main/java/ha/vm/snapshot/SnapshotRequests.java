@@ -41,7 +41,7 @@ import java.util.regex.Pattern;
 public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft draft) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,39}");
 
-  SnapshotRequests(JobDraft draft) {
+  public SnapshotRequests(JobDraft draft) {
     this(draft.context(), new Preflight(draft), draft);
   }
 
@@ -202,7 +202,7 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     return job.plan(kind, List.of(volume)).with(new SnapshotDetail(title, Optional.of(snapshot)));
   }
 
-  private VmRecord configured(ResourceId name) throws Refusal {
+  public VmRecord configured(ResourceId name) throws Refusal {
     if (!context.definitions().vms().containsKey(name)) {
       throw new Refusal(context.defines(name) ? VmErrors.notTyped(name) : VmErrors.notFound(name));
     }

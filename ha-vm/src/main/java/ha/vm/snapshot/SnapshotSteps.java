@@ -6,6 +6,7 @@ import ha.api.VolumeError;
 import ha.api.job.HostInventory.VolumeGroup;
 import ha.jobs.JobContext;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.Sha256;
 import ha.model.Sizes;
 import ha.model.job.JobAction;
@@ -43,6 +44,18 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
     if ((avoided.equals(Optional.of(node)) || shortage(preflight, volume, node).isPresent())
         && shortage(preflight, volume, current.getLast()).isEmpty()) {
       node = current.getLast();
+    }
+    return of(preflight, volume, Optional.empty(), List.of(node), current);
+  }
+
+  /** A temporary snapshot that this node reads. */
+  public static SnapshotSteps on(Preflight preflight, ManagedVolume volume, NodeName node)
+      throws Refusal {
+    List<NodeName> current = currentReplicas(preflight, volume);
+    if (!current.contains(node)) {
+      throw Preflight.notReady(
+          node + " has no current replica of '" + volume.name() + "'",
+          Fix.advice("run the command on " + Phrases.any(current)));
     }
     return of(preflight, volume, Optional.empty(), List.of(node), current);
   }

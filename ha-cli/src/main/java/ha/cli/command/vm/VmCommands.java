@@ -49,6 +49,7 @@ public record VmCommands(Context context) {
         new ApplyVmCommand(),
         new ConvertVmCommand(),
         new ResizeVmCommand(context),
+        new ExportVmCommand(context),
         new RemoveVmCommand(context),
         new AdoptVmCommand(context),
         new SetUpSshCommand());

@@ -12,17 +12,22 @@ import ha.jobs.JobLocks;
 import ha.jobs.JobTypes;
 import ha.model.Phrases;
 import ha.model.ResourceId;
+import ha.model.Shell;
 import ha.model.Sizes;
+import ha.model.job.ExportDetail;
 import ha.model.job.ImageDetail;
 import ha.model.job.Job;
 import ha.model.job.JobPlan;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
+import ha.model.job.PatchDetail;
+import ha.model.vm.HypervisorType;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
 import ha.storage.plan.VolumeJobs;
 import ha.vm.plan.VmJobTypes;
 import ha.vm.snapshot.SnapshotJobs;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -271,9 +276,28 @@ final class JobView {
 
       case REPLICATE ->
           volumes.getFirst().name() + " is in sync on " + Phrases.all(volumes.getFirst().nodes());
+      case PATCH -> patched(job.plan().detail(PatchDetail.class).orElseThrow());
+      case DRILL -> "the drill has passed; for its report, run: hactl drill --report";
+      case EXPORT_VM -> exported(job.plan().detail(ExportDetail.class).orElseThrow());
       case REMOVE -> name + " and its data were deleted";
       case BENCH -> "the benchmark is complete, and its scratch volumes were deleted";
     };
+  }
+
+  private static String patched(PatchDetail patch) {
+    return patch.mode() == PatchDetail.PatchMode.RETIRE
+        ? patch.nodes().getFirst() + " has left the cluster, and is powering off"
+        : "rebooted "
+            + Phrases.all(patch.nodes())
+            + "; the replicas are in sync, and the VMs are back on their servers";
+  }
+
+  private static String exported(ExportDetail export) {
+    return "%s was exported with its name and MAC addresses. On a host outside the cluster, start it with: %s create %s"
+        .formatted(
+            export.vm().name(),
+            export.vm().hypervisor() == HypervisorType.XEN ? "xl" : "virsh",
+            Shell.word(Path.of(export.directory(), export.definitionFile()).toString()));
   }
 
   private static String imageDone(Job job) {

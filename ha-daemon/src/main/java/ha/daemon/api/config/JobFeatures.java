@@ -6,8 +6,11 @@ import ha.backup.restore.RestoreJobs;
 import ha.jobs.JobTypes;
 import ha.storage.plan.VolumeJobs;
 import ha.storage.plan.VolumeRequests;
+import ha.vm.drill.DrillJobs;
+import ha.vm.export.ExportJobs;
 import ha.vm.image.ImageJobs;
 import ha.vm.plan.VmJobTypes;
+import ha.vm.reboot.PatchJobs;
 import ha.vm.snapshot.SnapshotJobs;
 import java.util.List;
 
@@ -20,6 +23,9 @@ public final class JobFeatures {
               VmJobTypes.TYPES,
               ImageJobs.TYPES,
               SnapshotJobs.TYPES,
+              PatchJobs.TYPES,
+              DrillJobs.TYPES,
+              ExportJobs.TYPES,
               BackupJobs.TYPES,
               RestoreJobs.TYPES),
           List.of(SnapshotReserve::protect, VolumeRequests::warnOfSingleReplica));

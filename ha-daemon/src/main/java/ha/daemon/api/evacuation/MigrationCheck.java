@@ -47,13 +47,20 @@ record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Pr
         != ResourceStatus.State.STOPPED;
   }
 
+  Optional<String> mayRestart() {
+    OperationKey migration = new OperationKey(vm.id(), "migrate_to", Duration.ZERO);
+    return FailureRules.reaction(vm, migration, definitions, view.at()).equals(Optional.of("stay"))
+        ? Optional.empty()
+        : Optional.of(
+            "it needs 'live-migration: true' and 'operations: {migrate_to: {on-fail: stay}}', so"
+                + " that a move cannot restart it");
+  }
+
   /** Why the VM cannot be evacuated to any node. */
   Optional<String> objection() {
-    OperationKey migration = new OperationKey(vm.id(), "migrate_to", Duration.ZERO);
-    if (!FailureRules.reaction(vm, migration, definitions, view.at()).equals(Optional.of("stay"))) {
-      return Optional.of(
-          "it needs 'live-migration: true' and 'operations: {migrate_to: {on-fail: stay}}', so that"
-              + " a move cannot restart it");
+    Optional<String> restart = mayRestart();
+    if (restart.isPresent()) {
+      return restart;
     }
     JobLocks locks = new JobLocks(JobFeatures.ALL, view.record().jobs());
     for (ResourceId volume : ownVolumes()) {
@@ -91,7 +98,7 @@ record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Pr
   }
 
   /** A migration over a failed link would only wait for its timeout. */
-  private Optional<String> deadLink(NodeName source, NodeName target) {
+  Optional<String> deadLink(NodeName source, NodeName target) {
     String host = new ConfiguredVm(vm).migrationHost(target, view.record()).orElse("");
     int number =
         Optional.ofNullable(definitions.nodes().get(target))
@@ -106,7 +113,7 @@ record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Pr
                 .formatted(host, number));
   }
 
-  private Optional<String> failingStart(PlanInputs inputs) {
+  Optional<String> failingStart(PlanInputs inputs) {
     return new FailingStarts(inputs.definitions(), inputs.snapshot(), inputs.decide(decider))
         .all().stream()
             .filter(start -> start.resource().equals(vm.id().value()))
@@ -154,7 +161,7 @@ record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Pr
         .map(d -> d.resource() + " would have to move at the same time");
   }
 
-  private String whyItStays(Plan plan, NodeName target) {
+  String whyItStays(Plan plan, NodeName target) {
     return plan.decisions().stream()
         .filter(decision -> decision.base().equals(vm.id()))
         .flatMap(decision -> decision.nodes().stream())

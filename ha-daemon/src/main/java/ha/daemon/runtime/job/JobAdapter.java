@@ -97,7 +97,12 @@ public final class JobAdapter
             config.directory(),
             config.stateDirectory().toAbsolutePath().resolve("backup"));
     NodeServices services =
-        NodeServices.of(host, ImageFiles.LOCAL, repositories, new BackupHost(repositories, this));
+        NodeServices.of(
+            host,
+            ImageFiles.LOCAL,
+            repositories,
+            new BackupHost(repositories, this),
+            new DaemonDrillHost(api, tasks));
     threads = new JobThreads(api, new NodeSteps(JobFeatures.ALL, self, services));
     runner = new JobRunner(self, JobFeatures.ALL, tasks, threads);
     snapshots =

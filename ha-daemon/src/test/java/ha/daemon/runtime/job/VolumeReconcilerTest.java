@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
+import ha.api.job.VolumeRequest;
 import ha.daemon.api.config.JobFeatures;
 import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.runtime.loop.VirtualTasks;
@@ -56,6 +57,8 @@ final class VolumeReconcilerTest {
       """;
 
   private final List<String> commands = new ArrayList<>();
+  private final List<String> requested = new ArrayList<>();
+  private List<String> reported = List.of();
   private final VirtualTasks daemon = new VirtualTasks();
   private String file = new DrbdConfigFile(VOLUME, false).withFencing("handler");
 
@@ -64,7 +67,20 @@ final class VolumeReconcilerTest {
             ALICE,
             new OneFileHost(),
             daemon.tasks,
-            _ -> {},
+            new VolumeReconciler.ReconcilerRequests() {
+              @Override
+              public void retryStart(ResourceId resource) {}
+
+              @Override
+              public void changeAddress(VolumeRequest.ChangeReplicaAddress change) {
+                requested.add(change.address());
+              }
+
+              @Override
+              public void report(List<String> problems) {
+                reported = problems;
+              }
+            },
             state ->
                 EffectiveConfig.apply(
                     state.definitions().orElseThrow(), state.record(), Instant.EPOCH),

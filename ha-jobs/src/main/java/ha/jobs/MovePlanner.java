@@ -1,0 +1,55 @@
+package ha.jobs;
+
+import ha.api.Refusal;
+import ha.api.VolumeError;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.message.Fix;
+import java.util.List;
+import java.util.Map;
+
+/** Asks the scheduler whether VMs can change their servers without an interruption. */
+public interface MovePlanner {
+  /** For a leader that has no scheduler. */
+  MovePlanner NONE =
+      new MovePlanner() {
+        @Override
+        public void requireSpare(NodeName node) {
+          throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public NodeDeparture departure(NodeName node) {
+          throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Map<ResourceId, NodeName> checked(Map<ResourceId, NodeName> targets) {
+          throw new UnsupportedOperationException();
+        }
+      };
+
+  /**
+   * The effects of a server's clean shutdown.
+   *
+   * @param targets where its VMs migrate
+   * @param interrupted the other resources that stop or restart
+   */
+  record NodeDeparture(Map<ResourceId, NodeName> targets, List<ResourceId> interrupted) {}
+
+  /** Refuses if a service would stay down after the loss of the node. */
+  void requireSpare(NodeName node) throws Refusal;
+
+  /** Refuses if the shutdown or the loss of the node would take a VM down. */
+  NodeDeparture departure(NodeName node) throws Refusal;
+
+  /**
+   * Refuses unless all these VMs can migrate live. Adds the VMs that the scheduler would move in
+   * exchange, with the servers on which they must stay.
+   */
+  Map<ResourceId, NodeName> checked(Map<ResourceId, NodeName> targets) throws Refusal;
+
+  static Refusal notRedundant(String cause) {
+    return new Refusal(VolumeError.CLUSTER_NOT_REDUNDANT, cause, Fix.hactl("status"));
+  }
+}

@@ -1,0 +1,47 @@
+package ha.model.job;
+
+import ha.model.FixedMap;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * A job that takes servers down one at a time. It needs format 9.
+ *
+ * @param homes the server of each VM that was running at the start
+ */
+public record PatchDetail(
+    List<NodeName> nodes, PatchMode mode, SortedMap<ResourceId, NodeName> homes)
+    implements JobDetail {
+  public PatchDetail {
+    nodes = List.copyOf(nodes);
+    homes = FixedMap.copyOf(homes);
+  }
+
+  /** What happens to a server once it runs no VM. */
+  public enum PatchMode {
+    REBOOT,
+    /** Installs the distribution's updates before the reboot. */
+    UPDATE,
+    /** The administrator works on the server, and reboots it. */
+    MANUAL,
+    /** Disables the daemon and powers the server off, so that it can be replaced. */
+    RETIRE
+  }
+
+  /** The kernel's boot ID, which keeps a repeated step from rebooting twice. */
+  public record BootNoted(NodeName node, String id) implements StepFinding {}
+
+  @Override
+  public String title() {
+    return (mode == PatchMode.RETIRE ? "retire " : "patch ") + Phrases.list(nodes);
+  }
+
+  /** Manual work can take days. */
+  @Override
+  public boolean pausesSchedules() {
+    return mode != PatchMode.MANUAL;
+  }
+}

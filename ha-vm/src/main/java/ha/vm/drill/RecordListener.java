@@ -1,0 +1,55 @@
+package ha.vm.drill;
+
+import ha.agents.command.MonoClock;
+import ha.agents.ip.PacketSocket;
+import ha.model.job.DrillDetail;
+import ha.model.system.OptionalFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Receives the guest's broadcasts on this server's bridge, as a user on the network would. */
+final class RecordListener implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("had");
+  private static final Duration POLL = Duration.ofMillis(20);
+
+  private volatile boolean closed;
+
+  RecordListener(DrillDetail drill, RecordAudit audit) throws IOException {
+    String index =
+        OptionalFiles.anyText(Path.of("/sys/class/net", drill.bridge(), "ifindex"))
+            .orElseThrow(() -> new IOException("the bridge " + drill.bridge() + " does not exist"));
+    PacketSocket socket = PacketSocket.open(DrillGuest.ETHER_TYPE, Integer.parseInt(index.strip()));
+    Thread.ofPlatform()
+        .daemon()
+        .name("drill")
+        .start(() -> {
+          try (socket) {
+            while (!closed) {
+              receive(socket, new DrillGuest(drill.id()), audit);
+              LockSupport.parkNanos(POLL.toNanos());
+            }
+          }
+        });
+  }
+
+  private static void receive(PacketSocket socket, DrillGuest guest, RecordAudit audit) {
+    try {
+      for (Optional<byte[]> packet; (packet = socket.receive()).isPresent(); ) {
+        guest.read(packet.get()).ifPresent(record -> audit.accept(record, MonoClock.SYSTEM.now()));
+      }
+    } catch (IOException e) {
+      // The silence counts as an interruption.
+      LOG.debug("cannot receive the records of the drill: {}", e.getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

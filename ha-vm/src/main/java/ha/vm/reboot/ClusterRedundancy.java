@@ -1,0 +1,89 @@
+package ha.vm.reboot;
+
+import ha.agents.guest.ConfiguredVm;
+import ha.api.NodeAttributes;
+import ha.api.Refusal;
+import ha.api.Replica;
+import ha.api.ResourceStatus;
+import ha.jobs.JobContext;
+import ha.jobs.MovePlanner;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.NodeDefinition;
+import ha.model.vm.HostReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Checks whether the cluster has a spare for every server and every replica. */
+public record ClusterRedundancy(JobContext context) {
+  /** Refuses unless any one server may go down. */
+  public void require() throws Refusal {
+    if (context.definitions().servers().size() < 2) {
+      throw MovePlanner.notRedundant("the cluster has only one server");
+    }
+    Optional<String> cause =
+        context.definitions().nodes().values().stream()
+            .filter(NodeDefinition::hasLinks)
+            .flatMap(
+                node -> unavailable(node.name()).map(state -> node.name() + " " + state).stream())
+            .findFirst()
+            .or(this::degraded);
+    if (cause.isPresent()) {
+      throw MovePlanner.notRedundant(cause.get());
+    }
+  }
+
+  private Optional<String> unavailable(NodeName node) {
+    if (!context.members().contains(node)) {
+      return Optional.of("is offline");
+    } else if (context.inMaintenance().contains(node)) {
+      return Optional.of("is in maintenance mode");
+    } else if (context.isOnStandby(node)) {
+      return Optional.of("is in standby");
+    }
+    return Optional.ofNullable(context.record().attributes().get(node))
+        .filter(all -> all.containsKey(HostReport.UNCHECKED))
+        .map(_ -> "has not checked its VMs yet");
+  }
+
+  /** Describes a running volume that lacks a current replica. */
+  Optional<String> degraded() {
+    return replicas().entrySet().stream()
+        .filter(volume ->
+            volume.getValue().size() < 2
+                || !volume.getValue().stream().allMatch(Replica::isHealthy)
+                || !context.record().outdatedReplicas(new ResourceId(volume.getKey())).isEmpty())
+        .map(volume -> "the replicas of " + volume.getKey() + " are not in sync")
+        .findFirst();
+  }
+
+  boolean isResyncing() {
+    return replicas().values().stream()
+        .flatMap(List::stream)
+        .anyMatch(replica -> replica.resync().filter(resync -> !resync.paused()).isPresent());
+  }
+
+  /** The server of each VM that runs on exactly one. */
+  public SortedMap<ResourceId, NodeName> placement() {
+    SortedMap<ResourceId, NodeName> placement = new TreeMap<>();
+    for (ConfiguredVm vm : ConfiguredVm.all(context.definitions())) {
+      List<NodeName> nodes =
+          context.members().stream()
+              .filter(
+                  node -> context.state().apply(vm.name(), node) != ResourceStatus.State.STOPPED)
+              .toList();
+      if (nodes.size() == 1) {
+        placement.put(vm.name(), nodes.getFirst());
+      }
+    }
+    return placement;
+  }
+
+  private SortedMap<String, List<Replica>> replicas() {
+    var attributes = new TreeMap<>(context.record().attributes());
+    attributes.keySet().retainAll(context.members());
+    return Replica.all(new NodeAttributes(attributes));
+  }
+}

@@ -1,0 +1,103 @@
+package ha.vm.reboot;
+
+import ha.api.ApiError;
+import ha.api.Refusal;
+import ha.api.job.VolumeRequest;
+import ha.jobs.JobContext;
+import ha.jobs.JobDraft;
+import ha.jobs.JobType;
+import ha.jobs.MovePlanner;
+import ha.jobs.PlanBuilder;
+import ha.model.Formats;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.job.JobStep;
+import ha.model.job.PatchDetail;
+import ha.model.job.PatchDetail.PatchMode;
+import ha.model.vm.VmOperation;
+import java.util.List;
+
+/** Plans the job of {@code hactl patch}. */
+public record PatchJobs(JobDraft draft) {
+  public static final List<JobType<?>> TYPES =
+      List.of(
+          JobType.of(VolumeRequest.PatchServers.class, PatchJobs::new, PatchJobs::plan)
+              .storedAs(JobKind.PATCH)
+              .since(
+                  Formats.SERVER_MAINTENANCE, ApiError.upgradeRequired("servers cannot be patched"))
+              .queriesHostsIf(_ -> false)
+              .handledBy(ServerWaits.HANDLERS, DrainSteps.HANDLERS, RebootSteps.HANDLERS)
+              .whenEnded(ServerWaits::liftMoves));
+
+  private JobPlan plan(VolumeRequest.PatchServers request) throws Refusal {
+    JobContext context = draft.context();
+    List<NodeName> nodes = servers(request);
+    draft.requireNoOtherJob();
+    ClusterRedundancy redundancy = new ClusterRedundancy(context);
+    redundancy.require();
+    if (context.record().operations().stream()
+        .anyMatch(
+            one -> one instanceof VmOperation.VmMigration migration && migration.holdsLock())) {
+      throw MovePlanner.notRedundant("a VM is still migrating");
+    }
+    PlanBuilder job = new PlanBuilder(new ResourceId("cluster"));
+    for (NodeName node : nodes) {
+      MovePlanner.NodeDeparture departure = context.moves().departure(node);
+      context.moves().checked(departure.targets());
+      if (!departure.interrupted().isEmpty()) {
+        draft.warnings.add(
+            "These resources are not VMs, and stop or restart when %s goes down: %s."
+                .formatted(node, Phrases.list(departure.interrupted())));
+      }
+      job.add(steps(node, request.mode()));
+    }
+    if (request.mode() != PatchMode.RETIRE) {
+      job.byLeader(JobAction.RETURN_VMS, JobAction.WAIT_UNTIL_RETURNED);
+    }
+    return job.plan(JobKind.PATCH, List.of())
+        .with(new PatchDetail(nodes, request.mode(), redundancy.placement()));
+  }
+
+  private List<NodeName> servers(VolumeRequest.PatchServers request) throws Refusal {
+    List<NodeName> all = draft.context().definitions().servers();
+    for (NodeName node : request.nodes()) {
+      if (!all.contains(node)) {
+        throw Refusal.invalid(
+            "'" + node + "' is not one of the nodes that can run resources",
+            "use " + Phrases.any(all));
+      }
+    }
+    if (request.mode() == PatchMode.RETIRE && request.nodes().size() != 1) {
+      throw Refusal.invalid("only one server can be retired at a time", "name one server");
+    }
+    return request.nodes().isEmpty() ? all : request.nodes().stream().distinct().toList();
+  }
+
+  private static List<JobStep> steps(NodeName node, PatchMode mode) {
+    PlanBuilder steps = new PlanBuilder(new ResourceId(node.value()));
+    List<NodeName> server = List.of(node);
+    steps
+        .on(server, JobAction.NOTE_BOOT)
+        .byLeader(JobAction.DRAIN_NODE, JobAction.WAIT_UNTIL_DRAINED);
+    if (mode == PatchMode.UPDATE) {
+      // The cluster can change during the updates.
+      steps
+          .on(server, JobAction.INSTALL_UPDATES)
+          .byLeader(JobAction.DRAIN_NODE, JobAction.WAIT_UNTIL_DRAINED);
+    }
+    if (mode == PatchMode.RETIRE) {
+      steps.on(server, JobAction.RETIRE_NODE);
+    } else {
+      steps
+          .on(
+              server,
+              mode == PatchMode.MANUAL ? JobAction.WAIT_FOR_MANUAL_REBOOT : JobAction.REBOOT_NODE)
+          .byLeader(JobAction.WAIT_FOR_NODE, JobAction.WAIT_FOR_REDUNDANCY);
+    }
+    return steps.plan(JobKind.PATCH, List.of()).steps();
+  }
+}

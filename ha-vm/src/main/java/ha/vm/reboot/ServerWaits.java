@@ -1,0 +1,164 @@
+package ha.vm.reboot;
+
+import ha.api.Refusal;
+import ha.jobs.JobContext;
+import ha.jobs.LeaderHandlers;
+import ha.jobs.LeaderStep;
+import ha.model.Durations;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobState;
+import ha.model.job.JobStep;
+import ha.model.job.PatchDetail;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.vm.VmOperation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The waits and the migrations of a job that takes servers down. */
+public record ServerWaits(JobContext context, Job job) {
+  /** A server that has just rejoined needs this long to probe, start and check its resources. */
+  private static final Duration SETTLING = Duration.ofMinutes(5);
+
+  private static final Duration BOOT = Duration.ofMinutes(45);
+
+  public static final LeaderHandlers<ServerWaits> HANDLERS =
+      new LeaderHandlers<ServerWaits>(ServerWaits::of)
+          .until(JobAction.WAIT_FOR_NODE, ServerWaits::hasRejoined)
+          .until(JobAction.WAIT_FOR_REDUNDANCY, ServerWaits::isInSync);
+
+  /** Refuses while its condition is false. */
+  @FunctionalInterface
+  public interface ClusterCondition {
+    void require() throws Refusal;
+  }
+
+  public static ServerWaits of(LeaderStep step) {
+    return new ServerWaits(step.context(), step.job());
+  }
+
+  /** A step that concerns a server. Without {@code nodes}, the leader runs it. */
+  public static JobStep step(JobAction action, NodeName server, NodeName... nodes) {
+    return new JobStep(action, new ResourceId(server.value()), List.of(nodes));
+  }
+
+  /** The server of the current {@link #step}. */
+  public NodeName server() {
+    return new NodeName(job.step().orElseThrow().volume().value());
+  }
+
+  public ClusterRedundancy redundancy() {
+    return new ClusterRedundancy(context);
+  }
+
+  /**
+   * True if the cluster is idle and redundant, and meets the condition. Migrations and other jobs
+   * may take any time. Any other obstacle makes the step fail unless it is over soon.
+   */
+  public boolean isReady(ClusterCondition condition) throws Refusal {
+    requireNoFailedMigration();
+    if (context.members().containsAll(context.definitions().servers())
+        && (!context.settled()
+            || context.record().activeJobs().anyMatch(other -> other.id() != job.id()))) {
+      return false;
+    }
+    try {
+      redundancy().require();
+      condition.require();
+      return true;
+    } catch (Refusal e) {
+      if (hasWaited(SETTLING)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** The VMs stay where they are if a migration fails. The overrides end with the job. */
+  public List<LedgerEntry> migrations(Map<ResourceId, NodeName> targets) throws Refusal {
+    List<LedgerEntry> entries = new ArrayList<>();
+    Map<ResourceId, NodeName> now = redundancy().placement();
+    Map<ResourceId, NodeName> moving = new TreeMap<>(targets);
+    moving
+        .entrySet()
+        .removeIf(vm -> now.getOrDefault(vm.getKey(), vm.getValue()).equals(vm.getValue()));
+    context
+        .moves()
+        .checked(moving)
+        .forEach((vm, target) -> {
+          NodeName source = now.getOrDefault(vm, target);
+          if (!source.equals(target)) {
+            entries.add(
+                new LedgerEntry.VmOperationChanged(
+                    context.at(),
+                    new VmOperation.VmMigration(
+                        vm, source, target, VmOperation.MigrationPhase.QUEUED, true)));
+          }
+          var move =
+              new OperatorOverride.Move(
+                  vm, Optional.of(source), Optional.of(target), Optional.empty());
+          entries.add(
+              new LedgerEntry.OverrideSet(
+                  context.at(), move, job.author(), job.label(), Optional.of(job.id())));
+        });
+    return entries;
+  }
+
+  /** A VM that has been stopped is not awaited. */
+  public void requireArrived(Map<ResourceId, NodeName> targets) throws Refusal {
+    for (Map.Entry<ResourceId, NodeName> vm : redundancy().placement().entrySet()) {
+      if (!targets.getOrDefault(vm.getKey(), vm.getValue()).equals(vm.getValue())) {
+        throw LeaderStep.failure(
+            "%s is still on %s; run: hactl explain %1$s".formatted(vm.getKey(), vm.getValue()));
+      }
+    }
+  }
+
+  /** The engine lifts the overrides of a job that has failed. */
+  public static List<LedgerEntry> liftMoves(LeaderStep end) {
+    return end.job().state() == JobState.DONE ? end.liftOwnOverrides() : List.of();
+  }
+
+  private void requireNoFailedMigration() throws Refusal {
+    for (ClusterRecord.FailureFact failure : context.record().failures()) {
+      if (failure.operation().startsWith("migrate_") && !failure.last().isBefore(job.started())) {
+        throw LeaderStep.failure(
+            "the migration of %s failed on %s: %s"
+                .formatted(failure.resource(), failure.node(), failure.exitReason()));
+      }
+    }
+  }
+
+  private boolean hasRejoined() throws Refusal {
+    boolean online = context.members().contains(server());
+    boolean manual =
+        job.plan()
+            .detail(PatchDetail.class)
+            .filter(patch -> patch.mode() == PatchDetail.PatchMode.MANUAL)
+            .isPresent();
+    if (!online && !manual && hasWaited(BOOT)) {
+      throw LeaderStep.failure(
+          "%s has not rejoined within %s; check its console"
+              .formatted(server(), Durations.text(BOOT)));
+    }
+    return online;
+  }
+
+  /** The next step reports a volume that has not caught up. */
+  private boolean isInSync() {
+    return redundancy().degraded().isEmpty()
+        || (!redundancy().isResyncing() && hasWaited(SETTLING));
+  }
+
+  private boolean hasWaited(Duration time) {
+    return job.changed().plus(time).isBefore(context.at());
+  }
+}
