@@ -29,21 +29,24 @@ def backing_device(vm: str) -> str:
 
 def three_vms(run: Run) -> None:
     """Creates three writing VMs and a backup repository, unless they are still up. Use it with --keep."""
+    if any(node.run("drbdadm sh-ll-dev build-disk/0")[0] != 0 for node in run.lab.each()):
+        create_vms(run, VMS)
+
+
+def create_vms(run: Run, vms: tuple[str, ...]) -> None:
     lab = run.lab
-    if all(node.run("drbdadm sh-ll-dev build-disk/0")[0] == 0 for node in lab.each()):
-        return
     lab.boot_fresh_hosts()
     shutil.rmtree(two_disks.NAS, ignore_errors=True)
     two_disks.NAS.mkdir()
     lab.together(lambda node: node.must("virsh domcapabilities", TIMEOUT))
     init_and_join(lab)
-    for index, vm in enumerate(VMS):
+    for index, vm in enumerate(vms):
         image = "tiny.qcow2" if vm == "web" else f"tiny-{vm}.qcow2"
         shutil.copy(IMAGES / image, SHARE)
         disk = "" if index else "--disk /dev/vda"
         hactl(run, lab.alice, f"vm create {vm} --image /mnt/{image} {GUESTS['tiny']} {PLATFORM} {disk}")
     set_up_repository(run)
-    lab.wait("all VMs write", lambda: all(writes(vm) for vm in VMS), PATIENCE)
+    lab.wait("all VMs write", lambda: all(writes(vm) for vm in vms), PATIENCE)
 
 
 def spread(run: Run) -> None:

@@ -124,7 +124,7 @@ final class VmJobsTest {
     assertThat(ended(cluster).state()).isEqualTo(JobState.DONE);
   }
 
-  private static Job ended(ScriptedCluster cluster) {
+  static Job ended(ScriptedCluster cluster) {
     cluster.await(
         "the end of the job",
         () ->
@@ -154,7 +154,7 @@ final class VmJobsTest {
     assertThat(apply(cluster, with + "    cpus: 3\n").body()).contains("vm-busy");
   }
 
-  private static ScriptedCluster prepared(VmTask task, long seed) {
+  static ScriptedCluster prepared(VmTask task, long seed) {
     ScriptedCluster cluster = new ScriptedCluster(seed, 2, VolumeJobsTest::small);
     cluster.world.storage().refuseScheduledJobs();
     ApiReply reply =
@@ -170,7 +170,7 @@ final class VmJobsTest {
     return cluster;
   }
 
-  private static ApiReply apply(ScriptedCluster cluster, String yaml, ResourceId... removed) {
+  static ApiReply apply(ScriptedCluster cluster, String yaml, ResourceId... removed) {
     return cluster.ask(
         Endpoints.APPLY,
         new ApplyRequest("ha.yaml", yaml, false, Optional.empty(), "", List.of(removed)));

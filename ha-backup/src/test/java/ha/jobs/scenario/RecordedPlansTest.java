@@ -21,6 +21,7 @@ import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobResult;
+import ha.model.job.PatchDetail;
 import ha.model.job.SnapshotFindings;
 import ha.model.json.Json;
 import ha.model.key.Spelling;
@@ -129,9 +130,27 @@ final class RecordedPlansTest {
     return plan;
   }
 
+  private VolumeRequest upgraded(VolumeRequest request) {
+    leader.newestFormat = true;
+    return request;
+  }
+
   private VolumeRequest request(JobKind kind) throws Refusal {
     return switch (kind) {
       case CREATE -> newVolume();
+      case PATCH ->
+          upgraded(new VolumeRequest.PatchServers(List.of(), PatchDetail.PatchMode.UPDATE));
+      case DRILL ->
+          upgraded(
+              new VolumeRequest.RunDrill(
+                  StorageTarget.DEFAULT,
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.of(ALICE),
+                  true,
+                  true,
+                  true));
+      case EXPORT_VM -> upgraded(new VolumeRequest.ExportVm(WEB, ALICE, "/mnt/usb"));
       case GROW -> new VolumeRequest.GrowVolume(DISK, 3 * GIB);
       case VERIFY -> new VolumeRequest.VerifyVolume(DISK);
       case REPAIR -> new VolumeRequest.RepairVolume(DISK, Optional.empty());

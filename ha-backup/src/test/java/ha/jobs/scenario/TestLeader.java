@@ -152,7 +152,22 @@ final class TestLeader {
         },
         !upgraded ? 5 : !typedVms ? 6 : newestFormat ? 9 : singleReplicas ? 8 : 7,
         TYPES,
-        MovePlanner.NONE);
+        new NoMoves());
+  }
+
+  private static final class NoMoves implements MovePlanner {
+    @Override
+    public void requireSpare(NodeName node) {}
+
+    @Override
+    public NodeDeparture departure(NodeName node) {
+      return new NodeDeparture(Map.of(), List.of());
+    }
+
+    @Override
+    public Map<ResourceId, NodeName> checked(Map<ResourceId, NodeName> targets) {
+      return targets;
+    }
   }
 
   JobAnswer submit(VolumeRequest request, boolean dryRun, List<HostInventory> hosts)

@@ -21,6 +21,7 @@ import ha.api.job.VolumeRequest.ConvertVm;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.api.job.VolumeRequest.RemoveVm;
 import ha.api.job.VolumeRequest.StorageTarget;
+import ha.host.domain.VmRenderer;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -154,6 +155,8 @@ final class TypedVmJobsTest {
   @CsvSource({
     "memory, lots, lots",
     "memory, 64G, has only 16 GiB",
+    "machine-type, q35, not a versioned",
+    "machine-type, pc-q35-99.0, not a versioned",
     "color, red, not a setting",
     "disks.data.size, 1G, cannot shrink",
     "disks.data.image, /x.raw, has no effect",
@@ -166,6 +169,40 @@ final class TypedVmJobsTest {
     assertThatThrownBy(() -> submit(set(key, value)))
         .isInstanceOf(Refusal.class)
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void aFileFromBeforeAGrowthKeepsTheDisk() throws Refusal {
+    create();
+    leader.configure(YAML.replace("20G", "10G"));
+
+    assertThat(answer(new ApplyVm(WEB, Optional.empty(), false)).warnings().toString())
+        .contains("keeps its size");
+    assertThat(finish().state()).isEqualTo(JobState.DONE);
+    assertThat(volume().disk(1).bytes()).isEqualTo(20 * GIB);
+  }
+
+  @Test
+  void aResizeInMaintenanceModeIsAppliedAfterward() throws Refusal {
+    create();
+    leader.inMaintenance.add(BOB);
+    leader.configure(YAML.replace("memory: 4G", "memory: 5G"));
+
+    assertThat(apply(false)).isEmpty();
+    assertThat(due()).containsExactly(WEB);
+  }
+
+  @Test
+  void theLatestMachineTypeIsStoredWithItsVersion() throws Refusal {
+    create();
+    submit(set("machine-type", "pc-q35-2.12"));
+    finish();
+    assertThat(VmRenderer.render(leader.record.vm(WEB).orElseThrow())).contains("pc-q35-2.12");
+
+    submit(set("machine-type", "latest"));
+    finish();
+    assertThat(leader.yaml())
+        .contains("machine-type: " + leader.record.vm(WEB).orElseThrow().platform().machineType());
   }
 
   @Test

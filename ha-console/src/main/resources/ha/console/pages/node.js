@@ -12,10 +12,12 @@ import { Lately } from "../parts/events.js";
 import { Explanation } from "../parts/explanation.js";
 import { FenceChecks } from "../parts/fence-checks.js";
 import { Hardware } from "../parts/hardware.js";
+import { JobDialog } from "../parts/job-dialog.js";
 import { NodeLoad } from "../parts/node-load.js";
 import { offer } from "../parts/offer.js";
 import { OverrideList, overridesOf } from "../parts/overrides.js";
 import { answered, heading, panel } from "../parts/panel.js";
+import { Patch } from "../parts/patch.js";
 import { Problems } from "../parts/problems.js";
 import { MayReboot } from "../parts/reboot.js";
 import { signed, state } from "../parts/signs.js";
@@ -47,12 +49,14 @@ export function NodePage({ status, name }) {
         offer(fence(name)),
       ],
     ),
+    h(JobDialog, {}),
     problems.length > 0 && panel("Problems", Problems, { problems }),
     el(
       "div.columns.even",
       el(
         "div.stack",
         panel("Reboot check", MayReboot, { node, status, whatIf }),
+        holds && panel("Updates", Patch, { name }),
         overrides.length > 0 && panel("Active overrides", OverrideList, { overrides }),
         member && panel("If this node fails", IfItDies, { whatIf }),
         panel("Resource placement", Explanation, { name, ofNode: true }),

@@ -47,7 +47,7 @@ final class HandoverRule {
 
   void begins(SimulatedDaemon daemon, PlannedAction.Operation action) {
     String service = Blueprint.service(action);
-    if (!world.volumes().isEmpty()) {
+    if (!world.volumes().isEmpty() || !daemon.definitions().vms().isEmpty()) {
       vmOfVolume.putAll(MigrationVolumes.of(daemon.definitions()));
     }
     if (source(action).isPresent()) {

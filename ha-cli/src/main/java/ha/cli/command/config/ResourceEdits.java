@@ -103,6 +103,9 @@ public final class ResourceEdits {
         setOption(name, key, "false");
         return;
       }
+      if (key.equals("migration-hosts")) {
+        return; // The VM already uses the default.
+      }
       throw new CommandFailure(
           RequestError.INVALID_ARGUMENT,
           "the VM '" + name + "' does not set '" + key + "'",

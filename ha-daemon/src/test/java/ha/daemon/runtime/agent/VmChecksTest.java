@@ -117,6 +117,17 @@ final class VmChecksTest {
   }
 
   @Test
+  void aNodeIsUncheckedUntilItsHypervisorHasAnswered() {
+    host.hung = true;
+    probe(YAML, AgentResult.NOT_RUNNING);
+    assertThat(attributes).containsKey(HostReport.UNCHECKED);
+
+    host.hung = false;
+    prerequisites.recheck();
+    assertThat(attributes).doesNotContainKey(HostReport.UNCHECKED);
+  }
+
+  @Test
   void aHungHypervisorIsUnknown() {
     probe(YAML, AgentResult.NOT_RUNNING);
     host.hung = true;

@@ -18,6 +18,7 @@ import ha.model.job.JobStep;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
+import ha.model.vm.CloudInitSeed;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.yaml.YamlReader;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class VolumeReconcilerTest {
@@ -51,7 +53,7 @@ final class VolumeReconcilerTest {
   private static final String YAML =
       """
       cluster: {name: test, fencing: false, resync-max-rate: 8}
-      nodes: {alice: {links: [10.0.0.1]}, bob: {links: [10.0.0.2]}}
+      nodes: {alice: {links: [10.0.0.1, 10.1.0.1]}, bob: {links: [10.0.0.2, 10.1.0.2]}}
       resources:
         web: {agent: drbd, with: {resource: web}, promotable: {clone-max: 2, notify: true}}
       """;
@@ -59,6 +61,10 @@ final class VolumeReconcilerTest {
   private final List<String> commands = new ArrayList<>();
   private final List<String> requested = new ArrayList<>();
   private List<String> reported = List.of();
+  private List<String> failing = List.of();
+  private List<String> addresses = List.of("10.0.0.1");
+  private ManagedVolume volume = VOLUME;
+  private String yaml = YAML;
   private final VirtualTasks daemon = new VirtualTasks();
   private String file = new DrbdConfigFile(VOLUME, false).withFencing("handler");
 
@@ -119,9 +125,46 @@ final class VolumeReconcilerTest {
     assertThat(file).doesNotContain("8192k");
   }
 
+  @Test
+  void writesAMissingSeedAndReportsAFailure() {
+    volume = VOLUME.withSeed(Optional.of(new CloudInitSeed("/seed.iso", new TreeMap<>())));
+    failing = List.of("test", "xorrisofs");
+    tick();
+    assertThat(reported).singleElement().asString().contains("xorrisofs");
+
+    failing = List.of("test");
+    tick();
+    assertThat(commands).containsSubsequence("xorrisofs", "mv");
+    assertThat(reported).isEmpty();
+  }
+
+  @Test
+  void followsItsOwnLinkOnceTheHostHasTheAddress() {
+    var former = new LedgerEntry.DefinitionsApplied(Instant.EPOCH, YAML, "root", "");
+    yaml = YAML.replace("10.0.0.", "10.7.0.");
+    tick(former);
+    assertThat(requested).isEmpty();
+
+    addresses = List.of("10.0.0.1", "10.7.0.1", "10.1.0.1");
+    tick(former);
+    assertThat(requested).containsOnly("10.7.0.1");
+
+    volume = VOLUME.withReplicasOn(ALICE, own -> own.withAddress("10.7.0.1"));
+    tick(former);
+    assertThat(file).contains("ipv4 10.7.0.1:7900;", "ipv4 10.0.0.2:7900;");
+  }
+
+  @Test
+  void keepsAWorkingAddressThatTheAdministratorHasWritten() {
+    file = file.replace("10.0.0.", "172.16.0.");
+    addresses = List.of("10.0.0.1", "172.16.0.1");
+    tick();
+    assertThat(file).contains("172.16.0.1:", "172.16.0.2:");
+  }
+
   private void tick(LedgerEntry... changes) {
     List<LedgerEntry> entries = new ArrayList<>(List.of(changes));
-    entries.add(new LedgerEntry.VolumeChanged(Instant.EPOCH, WEB, Optional.of(VOLUME)));
+    entries.add(new LedgerEntry.VolumeChanged(Instant.EPOCH, WEB, Optional.of(volume)));
     entries.add(
         new LedgerEntry.AttributeChanged(
             Instant.EPOCH, ALICE, "drbd-web", Optional.of("role=Primary"), "agent"));
@@ -129,7 +172,7 @@ final class VolumeReconcilerTest {
     for (LedgerEntry entry : entries) {
       record = record.apply(record.position(), entry);
     }
-    daemon.publish(YamlReader.definitionsIn("cluster.yaml", YAML).orElseThrow(), record);
+    daemon.publish(YamlReader.definitionsIn("cluster.yaml", yaml).orElseThrow(), record);
     daemon.pass(Duration.ofMinutes(1));
   }
 
@@ -151,14 +194,25 @@ final class VolumeReconcilerTest {
   }
 
   private static ManagedVolume.Backing backing(String node) {
-    return new ManagedVolume.Backing(new NodeName(node), "10.0.0.1", "ha", "web", Optional.empty());
+    return new ManagedVolume.Backing(
+        new NodeName(node),
+        node.equals("alice") ? "10.0.0.1" : "10.0.0.2",
+        "ha",
+        "web",
+        Optional.empty());
   }
 
   private final class OneFileHost implements StorageHost {
     @Override
     public CommandOutcome run(Command command, Duration timeout) {
       commands.add(command.arguments().getFirst());
-      return new CommandOutcome.Exited(0, "", Duration.ZERO);
+      return new CommandOutcome.Exited(
+          failing.contains(commands.getLast()) ? 1 : 0, "", Duration.ZERO);
+    }
+
+    @Override
+    public boolean hasAddress(String address) {
+      return addresses.contains(address);
     }
 
     @Override

@@ -1,0 +1,94 @@
+package ha.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.Endpoints;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.JobMessages.JobSubmission;
+import ha.api.job.VolumeRequest;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.job.JobAction;
+import ha.model.job.JobState;
+import ha.model.job.PatchDetail;
+import ha.simulation.world.Machine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Patch day on a simulated cluster, whose servers really leave and rejoin. */
+final class PatchJobTest {
+  private static final ResourceId VM = new ResourceId("web");
+  private static final VolumeRequest PATCH =
+      new VolumeRequest.PatchServers(List.of(), PatchDetail.PatchMode.UPDATE);
+
+  private final ScriptedCluster cluster = VmJobsTest.prepared(VmJobsTest.VmTask.REMOVE, 1);
+  private final List<NodeName> rebooted = new ArrayList<>();
+  private Consumer<Machine> duringUpdates = _ -> {};
+
+  PatchJobTest() {
+    cluster.awaitHealth();
+    cluster.world.storage().prolong(JobAction.REBOOT_NODE, Duration.ofHours(1));
+    cluster
+        .world
+        .storage()
+        .onBegin((job, _) -> {
+          Machine server = cluster.world.machine(job.waitingFor().getFirst());
+          JobAction action = job.step().orElseThrow().action();
+          if (action == JobAction.INSTALL_UPDATES) {
+            assertThat(server.instance("web").isActive()).isFalse();
+            assertThat(server.instance("web-disk").isActive()).isTrue();
+            duringUpdates.accept(server);
+          } else if (action == JobAction.REBOOT_NODE) {
+            rebooted.add(server.name());
+            cluster.world.timeline().after(Duration.ZERO, server::unwant);
+            cluster.world.timeline().after(Duration.ofMinutes(1), server::want);
+          }
+        });
+  }
+
+  @Test
+  void bothServersRebootAndTheVmReturnsWithoutAnOutage() {
+    Machine home =
+        cluster.world.machines().stream()
+            .filter(one -> one.instance("web").isActive())
+            .findFirst()
+            .orElseThrow();
+    VolumeJobsTest.start(cluster, PATCH);
+
+    assertThat(VmJobsTest.ended(cluster).cause()).isEmpty();
+    assertThat(rebooted).isEqualTo(cluster.leader().definitions().servers());
+    assertThat(home.instance("web").isActive()).isTrue();
+    assertThat(cluster.record().outages().ended()).noneMatch(outage -> outage.service().equals(VM));
+    assertThat(cluster.record().overrides()).isEmpty();
+  }
+
+  @Test
+  void noServerRebootsAfterTheOtherOneHasFailed() {
+    duringUpdates =
+        server -> cluster.losePower(cluster.world.machine(1 - server.index()), Duration.ZERO);
+    VolumeJobsTest.start(cluster, PATCH);
+
+    assertThat(VmJobsTest.ended(cluster).state()).isEqualTo(JobState.FAILED);
+    assertThat(rebooted).isEmpty();
+    cluster.awaitHealth();
+  }
+
+  @Test
+  void aVmThatCannotMigrateRefusesTheJob() {
+    VmJobsTest.apply(
+        cluster, cluster.record().revision().orElseThrow().yaml() + "    live-migration: false\n");
+    cluster.awaitHealth();
+
+    assertThat(
+            cluster
+                .ask(
+                    Endpoints.SUBMIT_JOB,
+                    new JobSubmission(new JobRequest(PATCH, false, ""), List.of(), new TreeMap<>()))
+                .body())
+        .contains("cluster-not-redundant", "web cannot keep running");
+  }
+}

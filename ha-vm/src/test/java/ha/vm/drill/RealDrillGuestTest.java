@@ -1,0 +1,74 @@
+package ha.vm.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import ha.agents.command.MonoClock;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Boots the drill's guest in QEMU, and receives its Ethernet frames over loopback. */
+final class RealDrillGuestTest {
+  private static final String QEMU = "/usr/bin/qemu-system-x86_64";
+
+  private final DrillGuest guest = new DrillGuest("0a0b0c");
+  private final RecordAudit audit = new RecordAudit(Optional.empty());
+
+  @Test
+  void aRecordThatTheDiskHasLostIsDetected(@TempDir Path directory) throws Exception {
+    assumeTrue(
+        Files.exists(Path.of(QEMU)) || "true".equals(System.getenv("CI")),
+        "install qemu-system-x86");
+    Path disk = Files.write(directory.resolve("disk.raw"), guest.image());
+    runAndKill(disk, 40);
+    runAndKill(disk, 1);
+    assertThat(audit.result(Optional.empty()).restarted()).isTrue();
+
+    try (RandomAccessFile file = new RandomAccessFile(disk.toFile(), "rw")) {
+      file.seek(35 * 512);
+      file.write(new byte[512]);
+    }
+    runAndKill(disk, 1);
+
+    assertThatThrownBy(() -> audit.result(Optional.empty()))
+        .hasMessageContaining("record 35 is missing");
+  }
+
+  private void runAndKill(Path disk, int records) throws IOException, InterruptedException {
+    try (DatagramSocket network = new DatagramSocket(0, InetAddress.ofLiteral("127.0.0.1"))) {
+      network.setSoTimeout(60_000);
+      String command =
+          QEMU
+              + " -M q35 -m 64 -nodefaults -display none -drive if=none,id=disk,format=raw,file=%s"
+              + " -device pcie-root-port,id=slot1 -device virtio-blk-pci,drive=disk,bus=slot1"
+              + " -netdev socket,id=net,udp=127.0.0.1:%d,localaddr=127.0.0.1:0 -device"
+              + " rtl8139,netdev=net,addr=0x10,romfile=";
+      Process qemu =
+          new ProcessBuilder(command.formatted(disk, network.getLocalPort()).split(" ", -1))
+              .redirectError(ProcessBuilder.Redirect.INHERIT)
+              .start();
+      try {
+        byte[] frame = new byte[60];
+        for (int i = 0; i < records; i++) {
+          network.receive(new DatagramPacket(frame, frame.length));
+          assertThat((int) ByteBuffer.wrap(frame).getChar(12)).isEqualTo(DrillGuest.ETHER_TYPE);
+          audit.accept(
+              guest.read(Arrays.copyOfRange(frame, 14, 60)).orElseThrow(), MonoClock.SYSTEM.now());
+        }
+      } finally {
+        qemu.destroyForcibly().waitFor();
+      }
+    }
+  }
+}
