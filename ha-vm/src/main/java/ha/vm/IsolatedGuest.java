@@ -51,7 +51,7 @@ public record IsolatedGuest(VmRecord vm) {
                 .formatted(
                     PROGRAM,
                     vm.name(),
-                    vm.platform().machineType(),
+                    vm.machineType(),
                     vm.hypervisor() == HypervisorType.KVM ? "kvm" : "tcg",
                     vm.spec().cpuModel().orElse(vm.platform().cpuModel()),
                     vm.spec().memoryBytes() >> 20,

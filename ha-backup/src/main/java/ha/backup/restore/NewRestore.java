@@ -167,7 +167,7 @@ final class NewRestore {
 
   private VmSpec requested(VmSpec spec, List<NodeName> nodes) throws Refusal {
     VmSpec next = RequestedSpecs.changed(spec, ChangeVm.of(name, request.settings(), List.of()));
-    if (nodes.size() > 1) {
+    if (nodes.size() > 1 && !request.target().nodes().isEmpty()) {
       next = next.with("storage.nodes", nodes.getFirst() + "\n" + nodes.getLast());
     }
     if (request.target().volumeGroup().isPresent()) {
