@@ -73,9 +73,9 @@ final class ServerReplacement {
       throw new SetupFailure(
           SetupCode.NODE_NOT_REPLACEABLE,
           "'%s' is not one of the other servers (%s)".formatted(old, Phrases.list(others)),
-          "run the command on a server that stays; if the new server has already joined, run: hactl"
-              + " volume replicate");
+          "run the command on a server that stays; if the new server has already joined, remove any 'votes: 0' from its entry with hactl config edit, and run: hactl volume replicate");
     }
+    requireCurrentData(session, old);
     if (session.status().node(old).orElseThrow().standing() == Standing.MEMBER
         && !retire(context, old)) {
       return false;
@@ -92,13 +92,20 @@ final class ServerReplacement {
   private boolean retire(Context context, NodeName node) {
     JobStarter jobs = new JobStarter(context, new JobOptions());
     var request = new VolumeRequest.PatchServers(List.of(node), PatchDetail.PatchMode.RETIRE);
-    List<String> consequences = new ArrayList<>(jobs.send(request, true).warnings());
+    List<String> consequences = new ArrayList<>();
+    try {
+      consequences.addAll(jobs.send(request, true).warnings());
+    } catch (CommandFailure e) {
+      context.err().println("If " + node + " cannot be repaired, shut it down yourself, and repeat the command.");
+      throw e;
+    }
     consequences.add(
         "This migrates the VMs away from %s, disables its daemon, and powers it off. Until the new server is in sync, nothing can fail over to it."
             .formatted(node));
     consequences.add(
         "If the new server has an older CPU or one from another vendor, the VMs will need a"
             + " restart. The join checks that.");
+    consequences.add("To undo this before a new server has joined, boot %s, and run there: systemctl enable --now had".formatted(node));
     new Consent(context, yes).ask(consequences, "Power off " + node + "?");
     return jobs.run(request) == ExitCode.OK;
   }

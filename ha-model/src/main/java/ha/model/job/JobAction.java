@@ -136,6 +136,8 @@ public enum JobAction {
   REBOOT_NODE("reboot the server", Trait.ENDS_IF_OFF),
   WAIT_FOR_MANUAL_REBOOT("wait until you have worked on %s and rebooted it", Trait.ENDS_IF_OFF),
   RETIRE_NODE("disable the daemon, and power off the server", Trait.ENDS_IF_OFF),
+  CONFIRM_REBOOT("wait until you have rebooted %s, and not only its daemon", Trait.INTERRUPTIBLE),
+  WAIT_FOR_MIGRATIONS("wait for the migrations", Trait.INTERRUPTIBLE),
   WAIT_FOR_NODE("wait until %s has rejoined", Trait.INTERRUPTIBLE),
   WAIT_FOR_REDUNDANCY("wait until all replicas are in sync", Trait.INTERRUPTIBLE),
   RETURN_VMS("request the migrations back to the former servers", Trait.INTERRUPTIBLE),

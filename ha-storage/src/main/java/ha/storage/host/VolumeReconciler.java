@@ -114,6 +114,10 @@ public final class VolumeReconciler {
         followLink(volume, links);
         if (mayChange(volume)) {
           update(volume, desired);
+          if (warnings.containsKey(volume.id())
+              && host.read(new DrbdConfigFile(volume, host.fenceHandler()).path()).orElse("").isBlank()) {
+            problems.add(volume.name() + ": " + warnings.get(volume.id()));
+          }
           restoreFiles(volume, links);
         }
       } catch (IOException | IllegalArgumentException e) {
@@ -155,7 +159,7 @@ public final class VolumeReconciler {
       addresses.updateKernel();
     }
     for (ManagedVolume disk : volume.disks()) {
-      if (host.read(new UdevRules(disk).path()).isEmpty()) {
+      if (host.read(new UdevRules(disk).path()).orElse("").isEmpty()) {
         new UdevRules(disk).writeTo(host);
       }
     }

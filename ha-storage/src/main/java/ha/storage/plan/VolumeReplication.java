@@ -92,6 +92,11 @@ public record VolumeReplication(
       known.requireNoJob(replica);
       before.addAll(known.removal(replica).steps());
     }
+    HostInventory host = preflight.storageHost(node, volume.fileSystem());
+    if (volume.seed().isPresent()) {
+      Preflight.requirePrograms(host, List.of("xorrisofs"));
+    }
+    requireFreeNumbers(volume, host, old);
     Optional<ManagedVolume> moved =
         old.isEmpty() ? withMovedDisk(volume, source, node) : Optional.empty();
     ManagedVolume next =
@@ -171,10 +176,6 @@ public record VolumeReplication(
   private ManagedVolume allocated(ManagedVolume volume, NodeName node, List<ManagedVolume> old)
       throws Refusal {
     HostInventory host = preflight.storageHost(node, volume.fileSystem());
-    if (volume.seed().isPresent()) {
-      Preflight.requirePrograms(host, List.of("xorrisofs"));
-    }
-    requireFreeNumbers(volume, host, old);
     SpaceAllocator space = SpaceAllocator.of(host, request.target(), context.record().volumes());
     old.stream()
         .flatMap(replica -> replica.disks().stream())

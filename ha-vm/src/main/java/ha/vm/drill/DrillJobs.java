@@ -186,14 +186,10 @@ public record DrillJobs(JobDraft draft) {
     return job.add(cleanup).undoneBy(List.of(cleanup)).plan(JobKind.DRILL, List.of()).with(drill);
   }
 
-  /** The VMs and services that would notice a power-off. Clones run on both servers. */
+  /** The VMs and services that would notice a power-off. An unused volume does not. */
   private static List<ResourceId> running(JobContext context) {
-    return context.definitions().resources().values().stream()
-        .flatMap(top ->
-            top.primitives().stream()
-                .filter(part ->
-                    !(top instanceof ResourceDefinition.Clone)
-                        || part.agent().has(AgentTrait.VIRTUAL_MACHINE)))
+    return context.definitions().primitives().stream()
+        .filter(resource -> !DrbdVolumes.isOne(resource))
         .map(ResourceDefinition::id)
         .filter(id -> !context.isStopped(id))
         .toList();

@@ -103,6 +103,9 @@ final class DrillTests {
       StorageTools.await(() -> current().flatMap(Job::percent).isPresent());
       fault.run();
       awaitRecord(RECOVERY, "the test VM no longer writes");
+    } catch (IOException e) {
+      var _ = audit.result(Optional.empty()); // A lost record is the more important failure.
+      throw e;
     }
     DrillResult result = audit.result(prediction.map(DrillHost.DrillPrediction::text));
     if (result.restarted()

@@ -50,6 +50,9 @@ record ExportSteps(NodeStep run, ExportDetail export) {
       throw new IOException(
           "the directory " + export.directory() + " does not exist; create or mount it");
     }
+    if (List.of("tmpfs", "ramfs").contains(Files.getFileStore(target().directory()).type())) {
+      throw new IOException(export.directory() + " is in memory; use a directory on a disk");
+    }
     for (Path file : files()) {
       if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
         throw new IOException(

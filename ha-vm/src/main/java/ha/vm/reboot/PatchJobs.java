@@ -56,7 +56,7 @@ public record PatchJobs(JobDraft draft) {
       job.add(steps(node, request.mode()));
     }
     if (request.mode() != PatchMode.RETIRE) {
-      job.byLeader(JobAction.RETURN_VMS, JobAction.WAIT_UNTIL_RETURNED);
+      job.byLeader(JobAction.RETURN_VMS, JobAction.WAIT_FOR_MIGRATIONS, JobAction.WAIT_UNTIL_RETURNED);
     }
     return job.plan(JobKind.PATCH, List.of())
         .with(new PatchDetail(nodes, request.mode(), redundancy.placement()));
@@ -82,12 +82,12 @@ public record PatchJobs(JobDraft draft) {
     List<NodeName> server = List.of(node);
     steps
         .on(server, JobAction.NOTE_BOOT)
-        .byLeader(JobAction.DRAIN_NODE, JobAction.WAIT_UNTIL_DRAINED);
+        .byLeader(JobAction.DRAIN_NODE, JobAction.WAIT_FOR_MIGRATIONS, JobAction.WAIT_UNTIL_DRAINED);
     if (mode == PatchMode.UPDATE) {
       // The cluster can change during the updates.
       steps
           .on(server, JobAction.INSTALL_UPDATES)
-          .byLeader(JobAction.DRAIN_NODE, JobAction.WAIT_UNTIL_DRAINED);
+          .byLeader(JobAction.DRAIN_NODE, JobAction.WAIT_FOR_MIGRATIONS, JobAction.WAIT_UNTIL_DRAINED);
     }
     if (mode == PatchMode.RETIRE) {
       steps.on(server, JobAction.RETIRE_NODE);
@@ -96,7 +96,11 @@ public record PatchJobs(JobDraft draft) {
           .on(
               server,
               mode == PatchMode.MANUAL ? JobAction.WAIT_FOR_MANUAL_REBOOT : JobAction.REBOOT_NODE)
-          .byLeader(JobAction.WAIT_FOR_NODE, JobAction.WAIT_FOR_REDUNDANCY);
+          .byLeader(JobAction.WAIT_FOR_NODE);
+      if (mode == PatchMode.MANUAL) {
+        steps.on(server, JobAction.CONFIRM_REBOOT);
+      }
+      steps.byLeader(JobAction.WAIT_FOR_REDUNDANCY);
     }
     return steps.plan(JobKind.PATCH, List.of()).steps();
   }

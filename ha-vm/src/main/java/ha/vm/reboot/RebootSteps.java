@@ -24,6 +24,7 @@ public record RebootSteps(StorageTools tools, NodeStep run) {
           .on(JobAction.INSTALL_UPDATES, RebootSteps::installUpdates)
           .on(JobAction.REBOOT_NODE, s -> s.shutDown("reboot.target"))
           .on(JobAction.WAIT_FOR_MANUAL_REBOOT, s -> StorageTools.await(s::hasRebooted))
+          .on(JobAction.CONFIRM_REBOOT, s -> StorageTools.await(s::hasRebooted))
           .on(JobAction.RETIRE_NODE, RebootSteps::retire);
 
   /** A daemon outside its unit, such as that of a demo, does not own the host. */

@@ -69,7 +69,7 @@ public final class ResyncWait {
   }
 
   /**
-   * The volumes that are promoted here, and that another server is going to have soon. Thread-safe.
+   * The volumes in use that are current only here, and that another server is going to have soon. Thread-safe.
    */
   public List<ResourceId> laggingVolumes() {
     CoreSnapshot state = tasks.latest();
@@ -90,7 +90,7 @@ public final class ResyncWait {
     ClusterRecord record = state.record();
     Replica own = Replica.of(record.attributes(), volume, self).orElse(null);
     if (own == null
-        || !own.isPrimary()
+        || !(own.isPrimary() || feedsPrimary(own))
         || !own.isUpToDate()
         || own.isFrozen()
         || own.peers().stream().anyMatch(peer -> peer.disk().contains("Diskless"))) {
@@ -110,6 +110,12 @@ public final class ResyncWait {
         .anyMatch(node -> !own.isInSync() || record.outdatedReplicas(volume).containsKey(node));
   }
 
+  /** A guest on the other server reads from this replica while its own one catches up. */
+  private static boolean feedsPrimary(Replica own) {
+    return own.peers().stream()
+        .anyMatch(peer -> peer.role().equals("Primary") && peer.disk().contains("Inconsistent"));
+  }
+
   /** Call this every few seconds. Meanwhile, it migrates the VMs whose replicas are in sync. */
   public boolean continues() throws InterruptedException {
     List<ResourceId> volumes = laggingVolumes();
@@ -125,7 +131,10 @@ public final class ResyncWait {
       List<ResourceId> interrupted =
           plan.downtime().stream().map(PlanSummary.Downtime::resource).toList();
       awaited.retainAll(interrupted);
-      if (awaited.isEmpty()) {
+      if (awaited.isEmpty()
+          && volumes.stream()
+              .flatMap(id -> Replica.of(tasks.latest().record().attributes(), id, self).stream())
+              .noneMatch(ResyncWait::feedsPrimary)) {
         return false;
       }
       migrate(plan);

@@ -32,6 +32,8 @@ public record ServerWaits(JobContext context, Job job) {
 
   public static final LeaderHandlers<ServerWaits> HANDLERS =
       new LeaderHandlers<ServerWaits>(ServerWaits::of)
+          // A step of its own, so that long migrations do not use up the time for settling.
+          .until(JobAction.WAIT_FOR_MIGRATIONS, waits -> !waits.isBusy())
           .until(JobAction.WAIT_FOR_NODE, ServerWaits::hasRejoined)
           .until(JobAction.WAIT_FOR_REDUNDANCY, ServerWaits::isInSync);
 
@@ -64,10 +66,7 @@ public record ServerWaits(JobContext context, Job job) {
    * may take any time. Any other obstacle makes the step fail unless it is over soon.
    */
   public boolean isReady(ClusterCondition condition) throws Refusal {
-    requireNoFailedMigration();
-    if (context.members().containsAll(context.definitions().servers())
-        && (!context.settled()
-            || context.record().activeJobs().anyMatch(other -> other.id() != job.id()))) {
+    if (isBusy()) {
       return false;
     }
     try {
@@ -80,6 +79,13 @@ public record ServerWaits(JobContext context, Job job) {
       }
       return false;
     }
+  }
+
+  private boolean isBusy() throws Refusal {
+    requireNoFailedMigration();
+    return context.members().containsAll(context.definitions().servers())
+        && (!context.settled()
+            || context.record().activeJobs().anyMatch(other -> other.id() != job.id()));
   }
 
   /** The VMs stay where they are if a migration fails. The overrides end with the job. */
