@@ -84,6 +84,6 @@ public record BackupExpiry(List<String> snapshots, BackupsDeleted result) {
   }
 
   private static Stream<StoredBackup> of(BackupStatus status, List<StoredBackup> backups) {
-    return backups.stream().filter(backup -> backup.subject().equals(status.subject()));
+    return backups.stream().filter(status::covers);
   }
 }

@@ -89,9 +89,7 @@ record BackupRecords(JobContext context, Job job) {
           Optional<StoredBackup> newest =
               deleted.isEmpty() || !planned.contains(status.subject())
                   ? status.last()
-                  : deleted.getLast().newest().stream()
-                      .filter(backup -> backup.subject().equals(status.subject()))
-                      .findFirst();
+                  : deleted.getLast().newest().stream().filter(status::covers).findFirst();
           return Stream.of(status.pruned(newest)).filter(next -> !next.equals(status));
         });
   }

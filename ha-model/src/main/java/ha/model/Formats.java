@@ -77,5 +77,8 @@ public final class Formats {
   /** From this format on, the cluster may patch and test its servers, and follow changed links. */
   public static final int SERVER_MAINTENANCE = 9;
 
+  /** From this format on, a VM can be cloned or renamed, and its cloud-init disk can change. */
+  public static final int VM_CLONES = 9;
+
   private Formats() {}
 }

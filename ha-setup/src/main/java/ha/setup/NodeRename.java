@@ -4,17 +4,14 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition;
-import ha.model.definition.SourcePosition;
 import ha.model.vm.VmSpec;
-import ha.model.yaml.syntax.Yaml;
 import ha.model.yaml.syntax.YamlEdit;
+import ha.model.yaml.syntax.YamlRename;
 import ha.setup.preflight.SetupCode;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Gives the place of a node in the configuration to a server with another name. */
 public record NodeRename(String from, String to) {
@@ -34,8 +31,6 @@ public record NodeRename(String from, String to) {
           "networks",
           "volume-group",
           "description");
-
-  private record RenamedToken(SourcePosition position, String text) {}
 
   /** The new node keeps only the BMC, because any other fence device may not control it. */
   public String applyTo(String text) throws SetupFailure {
@@ -92,36 +87,6 @@ public record NodeRename(String from, String to) {
             to + "-bmc",
             FirstServer.secretOf(from),
             FirstServer.secretOf(to));
-    String[] lines = edit.text().split("\n", -1);
-    // From the right, so that the other columns stay valid.
-    tokens(edit.root())
-        .filter(token -> names.containsKey(token.text()))
-        .distinct()
-        .sorted(Comparator.comparingInt(token -> -token.position().column()))
-        .forEach(token -> {
-          String line = lines[token.position().line() - 1];
-          int at = line.indexOf(token.text(), token.position().column() - 1);
-          if (at >= 0) {
-            lines[token.position().line() - 1] =
-                line.substring(0, at)
-                    + names.get(token.text())
-                    + line.substring(at + token.text().length());
-          }
-        });
-    return String.join("\n", lines);
-  }
-
-  private static Stream<RenamedToken> tokens(Yaml value) {
-    return switch (value) {
-      case Yaml.Scalar scalar -> Stream.of(new RenamedToken(scalar.position(), scalar.text()));
-      case Yaml.Sequence list -> list.items().stream().flatMap(NodeRename::tokens);
-      case Yaml.Mapping mapping ->
-          mapping.entries().stream()
-              .filter(entry -> !UNRELATED.contains(entry.key()))
-              .flatMap(entry ->
-                  Stream.concat(
-                      Stream.of(new RenamedToken(entry.position(), entry.key())),
-                      tokens(entry.value())));
-    };
+    return new YamlRename(names, UNRELATED).in(edit);
   }
 }

@@ -14,9 +14,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The files of cloud-init's NoCloud data source. They are JSON, which is valid YAML. */
 public record CloudInitFiles(VmRecord vm) {
+  static final String META_DATA = "meta-data";
+  static final String USER_DATA = "user-data";
+  static final String NETWORK_CONFIG = "network-config";
+  static final String HEADER = "#cloud-config\n";
+  static final String DHCP_IDENTIFIER = "dhcp-identifier";
+
   /** The file name has part of the UUID, so that it cannot be somebody else's file. */
   static String path(HypervisorType hypervisor, ResourceId name, String uuid) {
     String directory = hypervisor == HypervisorType.XEN ? "xen" : "libvirt";
@@ -24,19 +31,54 @@ public record CloudInitFiles(VmRecord vm) {
   }
 
   public CloudInitSeed seed() {
+    return seed(false);
+  }
+
+  CloudInitSeed seed(boolean copy) {
     SortedMap<String, String> files = new TreeMap<>();
     // With another instance ID, cloud-init would treat the next boot as a first boot.
     files.put(
-        "meta-data", text(Map.of("instance-id", vm.uuid(), "local-hostname", vm.name().value())));
-    files.put("user-data", "#cloud-config\n" + text(userData()));
+        META_DATA, text(Map.of("instance-id", vm.uuid(), "local-hostname", vm.name().value())));
+    files.put(USER_DATA, HEADER + text(userData()));
     vm.attached(DeviceType.NETWORK).stream()
         .findFirst()
-        .map(first -> text(Map.of("version", 2, "ethernets", Map.of("nic0", nic(first)))))
-        .ifPresent(text -> files.put("network-config", text));
+        .map(first -> networkConfig(first, copy))
+        .ifPresent(text -> files.put(NETWORK_CONFIG, text));
     return new CloudInitSeed(path(vm.hypervisor(), vm.name(), vm.uuid()), files);
   }
 
-  private Map<String, Object> userData() {
+  /**
+   * {@code copy} is for a guest that shares its machine ID, which is its default DHCP identifier.
+   */
+  String networkConfig(VmDevice network, boolean copy) {
+    Map<String, Object> nic = nic(network);
+    if (copy) {
+      nic.put(DHCP_IDENTIFIER, "mac");
+    }
+    return text(Map.of("version", 2, "ethernets", Map.of("nic0", nic)));
+  }
+
+  /** Mistakes that leave the guest without a network. Older versions accepted them. */
+  public List<String> warnings() {
+    String[] address = vm.spec().value("cloud-init.address").orElse("").split("/", 2);
+    boolean ipv6 = address[0].contains(":");
+    if (vm.spec()
+        .value("cloud-init.gateway")
+        .filter(via -> via.contains(":") != ipv6)
+        .isPresent()) {
+      return List.of(
+          "The guest cannot use its gateway, which has another IP version than its address.");
+    }
+    int hostBits = ipv6 || address.length < 2 ? 0 : 32 - Integer.parseInt(address[1]);
+    return hostBits > 1
+            && Stream.of(BigInteger.ZERO, BigInteger.ONE)
+                .anyMatch(step -> number(address[0]).add(step).getLowestSetBit() >= hostBits)
+        ? List.of(
+            address[0] + " is the first or last address of its network, which a guest cannot use.")
+        : List.of();
+  }
+
+  Map<String, Object> userData() {
     Map<String, Object> data = new TreeMap<>(Map.of("ssh_pwauth", false));
     Optional<String> user = vm.spec().value("cloud-init.user");
     user.ifPresent(name -> data.put("user", Map.of("name", name)));
@@ -89,7 +131,7 @@ public record CloudInitFiles(VmRecord vm) {
   }
 
   /** Unlike JSON, YAML forbids these two characters. Only the comment of a key can have them. */
-  private static String text(Map<String, Object> data) {
+  static String text(Map<String, Object> data) {
     return Json.text(new TreeMap<>(data)).replaceAll("[\\x{FFFE}\\x{FFFF}]", "") + "\n";
   }
 }

@@ -1,6 +1,6 @@
 package ha.vm;
 
-import ha.host.domain.SataPorts;
+import ha.host.domain.DrivePorts;
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmDevice;
@@ -81,11 +81,20 @@ public record IsolatedGuest(VmRecord vm) {
   }
 
   private String disk(VmDevice disk, String image) {
+    String port = "-device pcie-root-port,id=port%1$d,chassis=%1$d,addr=%2$x ";
     String device =
-        vm.spec().hasSataDisks()
-            ? "-device ide-hd,bus=ide." + SataPorts.port(disk)
-            : "-device pcie-root-port,id=port%1$d,chassis=%1$d,addr=%2$x -device virtio-blk-pci,bus=port%1$d"
-                .formatted(disk.port(), disk.port() + 3);
+        (switch (vm.spec().bus(disk.name())) {
+              case VIRTIO -> port + "-device virtio-blk-pci,bus=port%1$d";
+              case SCSI ->
+                  port
+                      + "-device virtio-scsi-pci,id=scsi%1$d,bus=port%1$d -device"
+                      + " scsi-hd,bus=scsi%1$d.0";
+              case SATA ->
+                  DrivePorts.port(disk) < DrivePorts.PER_SATA_CONTROLLER
+                      ? "-device ide-hd,bus=ide." + DrivePorts.port(disk)
+                      : "-device ahci,id=sata%1$d,addr=%2$x -device ide-hd,bus=sata%1$d.0";
+            })
+            .formatted(disk.port(), disk.port() + 3);
     return """
     -drive if=none,id=disk%1$d,format=raw,snapshot=on,werror=report,file=%2$s
     %3$s,drive=disk%1$d,serial=%4$s%5$s
@@ -95,7 +104,7 @@ public record IsolatedGuest(VmRecord vm) {
             image,
             device,
             disk.name(),
-            disk.volumeNumber().orElseThrow() == 0 ? ",bootindex=1" : "");
+            disk.equals(vm.bootDisk()) ? ",bootindex=1" : "");
   }
 
   private static String image(Map<Integer, String> images, VmDevice device) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -30,6 +31,8 @@ public final class OvaArchive {
   private static final int MAX_HEADER_BYTES = 16 << 10;
   private static final int BUFFER_BYTES = 256 << 10;
   private static final Pattern PAX_RECORD = Pattern.compile("(?m)^\\d{1,6} (path|size)=(.*)$");
+
+  private static final Pattern ENCODING = Pattern.compile("<\\?xml[^>]*encoding=[\"']([\\w-]+)");
 
   /** OpenSSL 3 writes SHA2-256 for SHA256. */
   private static final Pattern CHECKSUM =
@@ -62,6 +65,8 @@ public final class OvaArchive {
   private final long length;
   private final Map<String, OvaMember> members = new LinkedHashMap<>();
 
+  private boolean hasEndMarker;
+
   private OvaArchive(ArchiveReader reader, long length) {
     this.reader = reader;
     this.length = length;
@@ -90,6 +95,7 @@ public final class OvaArchive {
       }
       byte[] header = bytes(new OvaMember(position, BLOCK), BLOCK);
       if (Arrays.equals(header, new byte[BLOCK])) {
+        hasEndMarker = true;
         return;
       }
       requireChecksum(header, position);
@@ -184,6 +190,11 @@ public final class OvaArchive {
     return new String(header, offset, width, StandardCharsets.UTF_8).split("\0", 2)[0];
   }
 
+  /** False if the archive may have been cut between two files. */
+  boolean hasEndMarker() {
+    return hasEndMarker;
+  }
+
   /** In the order of the archive. */
   List<String> names() {
     return List.copyOf(members.keySet());
@@ -208,8 +219,12 @@ public final class OvaArchive {
     byte[] bytes = bytes(member(name), MAX_TEXT_BYTES);
     // The bytes FE and FF never occur in UTF-8, so they are the byte order mark of UTF-16.
     boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;
-    return new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-        .replace("\ufeff", "");
+    String text = new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    Matcher declared = ENCODING.matcher(text);
+    if (text.contains("\ufffd") && declared.lookingAt()) {
+      text = new String(bytes, Charset.forName(declared.group(1), StandardCharsets.UTF_8));
+    }
+    return text.replace("\ufeff", "");
   }
 
   private byte[] bytes(OvaMember member, int maximum) throws IOException, InvalidVmException {
@@ -241,6 +256,7 @@ public final class OvaArchive {
             .lines()
             .map(String::trim)
             .filter(line -> !line.isEmpty())
+            .filter(line -> !listsOmittedFile(manifest, line))
             .limit(members.size() + 1L)
             .map(CHECKSUM::matcher)
             .toList();
@@ -259,6 +275,14 @@ public final class OvaArchive {
             "it is damaged: the checksum of " + line.group(2) + " differs from the manifest");
       }
     }
+  }
+
+  /** ESXi lets the user leave out the UEFI variables and the CDs, which an import does not use. */
+  private boolean listsOmittedFile(String manifest, String line) {
+    Matcher file = CHECKSUM.matcher(line);
+    return file.matches()
+        && file.group(2).matches("(?i).*\\.(nvram|iso)")
+        && !members.containsKey(beside(manifest, file.group(2)));
   }
 
   private String checksum(String algorithm, OvaMember member) throws IOException {

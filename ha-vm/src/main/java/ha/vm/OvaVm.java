@@ -13,6 +13,7 @@ import java.util.TreeMap;
  * The VM that an OVA describes.
  *
  * @param disks the first one has an image, and is the boot disk
+ * @param lacksDrivers whether the system is older than SATA and e1000e
  * @param virtioDisks whether the guest already uses virtio for all disks
  * @param unused the parts of the OVA that have no equivalent in the new VM
  */
@@ -23,6 +24,7 @@ public record OvaVm(
     boolean uefi,
     boolean secureBoot,
     boolean windows,
+    boolean lacksDrivers,
     boolean virtioDisks,
     List<OvaDisk> disks,
     List<OvaNetwork> networks,
@@ -43,7 +45,8 @@ public record OvaVm(
    * @param capacityBytes the size that the descriptor declares, which can differ from the size of
    *     the image; 0 if it is missing or invalid
    */
-  public record OvaImage(String member, DiskImage.ImageFormat format, long capacityBytes)
+  public record OvaImage(
+      String member, DiskImage.ImageFormat format, long capacityBytes, boolean gzip)
       implements OvaDisk {}
 
   public record OvaEmptyDisk(long bytes) implements OvaDisk {}
@@ -51,7 +54,23 @@ public record OvaVm(
   /** A network interface. {@code name} is that of the network to which it was connected. */
   public record OvaNetwork(String name, Optional<String> mac, boolean virtio) {}
 
-  /** Reads the OVF descriptor, and checks that the archive has every file that it names. */
+  /** For a disk that needs UEFI, although the descriptor does not say so. */
+  public OvaVm withUefi() {
+    return new OvaVm(
+        name,
+        cpus,
+        memoryBytes,
+        /* uefi= */ true,
+        secureBoot,
+        windows,
+        lacksDrivers,
+        virtioDisks,
+        disks,
+        networks,
+        unused);
+  }
+
+  /** Reads the OVF descriptor, and checks that the archive has every disk that it names. */
   public static OvaVm in(OvaArchive archive) throws IOException, InvalidVmException {
     String descriptor =
         archive.names().stream()

@@ -12,11 +12,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Reads an OVF descriptor (DMTF DSP0243), with the extensions of VMware and VirtualBox. Use it
- * once.
+ * Reads an OVF descriptor (DMTF DSP0243), with the extensions of VMware, VirtualBox, oVirt and
+ * XenCenter. Use it once.
  */
 final class OvfReader {
 
@@ -25,6 +26,7 @@ final class OvfReader {
   private static final String MEMORY = "4";
   private static final String NETWORK = "10";
   private static final String DISK = "17";
+  private static final String STORAGE_EXTENT = "19";
 
   private static final int MAX_ITEMS = 200;
   private static final long MIB = 1 << 20;
@@ -40,6 +42,7 @@ final class OvfReader {
           "VirtualHardwareSection",
           "OperatingSystemSection",
           "BootOrderSection",
+          "BiosType",
           "Machine");
 
   private final OvaArchive archive;
@@ -60,17 +63,16 @@ final class OvfReader {
   }
 
   OvaVm read() throws InvalidVmException {
-    List<OvfElement> systems = envelope.all("VirtualSystem");
-    if (systems.size() != 1) {
-      throw new InvalidVmException("it does not describe exactly one VM");
-    }
-    OvfElement system = systems.getFirst();
+    OvfElement system = system();
     OvfElement hardware =
         system.all("VirtualHardwareSection").stream()
             .findFirst()
             .orElseThrow(() -> new InvalidVmException("it describes no virtual hardware"));
     for (OvfElement file : envelope.all("References/File")) {
-      member(file);
+      OvaArchive.requireInside(file.attribute("href"));
+      if (!archive.hasEndMarker()) {
+        member(file);
+      }
     }
     List<OvfElement> items = items(hardware);
     for (OvfElement item : items) {
@@ -87,12 +89,14 @@ final class OvfReader {
         .forEach(entry -> settings.put(entry.attribute("key"), entry.attribute("value")));
     boolean uefi =
         "efi".equalsIgnoreCase(settings.get("firmware"))
+            || system.text("BiosType").matches("[23]")
             || system.all("Machine/Hardware/Firmware").stream()
                 .anyMatch(firmware -> firmware.attribute("type").startsWith("EFI"));
     boolean secureBoot =
         uefi
-            && SECURE_BOOT_KEYS.stream()
-                .anyMatch(key -> "true".equalsIgnoreCase(settings.get(key)));
+            && (system.text("BiosType").equals("3")
+                || SECURE_BOOT_KEYS.stream()
+                    .anyMatch(key -> "true".equalsIgnoreCase(settings.get(key))));
     listUnused(system, settings.keySet());
     return new OvaVm(
         system.text("Name").isEmpty() ? system.attribute("id") : system.text("Name"),
@@ -100,11 +104,25 @@ final class OvfReader {
         memoryBytes,
         uefi,
         secureBoot,
-        isWindows(system),
+        runs(system, "(microsoft )?win.*"),
+        runs(system, "(microsoft )?win(dows)?[ _]?(server )?(xp|net|nt|200[03]|9[58]).*"),
         virtioDisks,
         disks,
         networks,
         unused);
+  }
+
+  private OvfElement system() throws InvalidVmException {
+    List<OvfElement> systems =
+        Stream.of("VirtualSystem", "VirtualSystemCollection/VirtualSystem")
+            .flatMap(path -> envelope.all(path).stream())
+            .toList();
+    if (systems.isEmpty() && !envelope.all("Content").isEmpty()) {
+      throw new InvalidVmException("it has the format OVF 0.9, but an import needs version 1 or 2");
+    } else if (systems.size() != 1) {
+      throw new InvalidVmException("it does not describe exactly one VM, but " + systems.size());
+    }
+    return systems.getFirst();
   }
 
   /** Omits the limits of ranges, and the items of other deployment sizes than the default. */
@@ -142,7 +160,7 @@ final class OvfReader {
                 item.text("VirtualQuantity"), units.isEmpty() ? "MegaBytes" : units, "the memory");
       }
       case NETWORK -> networks.add(network(item, system));
-      case DISK -> {
+      case DISK, STORAGE_EXTENT -> {
         disks.add(disk(item.text("HostResource")));
         virtioDisks &=
             items.stream()
@@ -170,9 +188,10 @@ final class OvfReader {
 
   /** VirtualBox has the MAC addresses only in its own section, in the order of the items. */
   private OvaVm.OvaNetwork network(OvfElement item, OvfElement system) {
+    String stated = item.text(item.text("MACAddress").isEmpty() ? "Address" : "MACAddress");
     String address =
-        !item.text("Address").isEmpty()
-            ? item.text("Address")
+        !stated.isEmpty()
+            ? stated
             : system.all("Machine/Hardware/Network/Adapter").stream()
                 .filter(adapter -> adapter.attribute("enabled").equals("true"))
                 .skip(networks.size())
@@ -197,10 +216,14 @@ final class OvfReader {
         isVirtio(item));
   }
 
+  private Optional<OvfElement> diskElement(String resource) {
+    return envelope.find(
+        "DiskSection/Disk", "diskId", resource.replaceFirst("^(ovf:)?/?disk/", ""));
+  }
+
   private OvaVm.OvaDisk disk(String resource) throws InvalidVmException {
     OvfElement disk =
-        envelope
-            .find("DiskSection/Disk", "diskId", resource.replaceFirst("^(ovf:)?/disk/", ""))
+        diskElement(resource)
             .orElseThrow(() ->
                 new InvalidVmException(
                     "it uses the disk '" + resource + "', which is not in the archive"));
@@ -218,12 +241,17 @@ final class OvfReader {
             .orElseThrow(
                 () -> new InvalidVmException("it names no file for the disk '" + id + "'"));
     String name = member(file);
-    if (!List.of("", "identity").contains(file.attribute("compression"))) {
+    boolean gzip = file.attribute("compression").equalsIgnoreCase("gzip");
+    if (!gzip && !List.of("", "identity").contains(file.attribute("compression"))) {
       throw new InvalidVmException(
           "it has the disk " + name + " compressed with " + file.attribute("compression"));
     }
     usedFiles.add(name);
-    return new OvaVm.OvaImage(name, format(name, disk.attribute("format")), imageCapacity(disk));
+    return new OvaVm.OvaImage(
+        name,
+        format(name.replaceFirst("\\.gz$", ""), disk.attribute("format")),
+        imageCapacity(disk),
+        gzip);
   }
 
   /** An image has a size of its own, so an unusable capacity does not prevent the import. */
@@ -261,7 +289,6 @@ final class OvfReader {
   /** The name in the archive. Some exporters encode the spaces of a reference, as in a URL. */
   private String member(OvfElement file) throws InvalidVmException {
     String href = file.attribute("href");
-    OvaArchive.requireInside(href);
     if (!file.attribute("chunkSize").isEmpty()) {
       throw new InvalidVmException("it has " + href + " in several chunks");
     }
@@ -277,21 +304,25 @@ final class OvfReader {
     return name;
   }
 
-  /** The boot disk is the first one with an image, in VMware's boot order if there is one. */
+  /** The boot disk is the first one with an image, unless the descriptor orders or marks them. */
   private void moveBootDiskFirst(List<OvfElement> items, OvfElement system)
       throws InvalidVmException {
-    List<String> ids =
+    List<OvfElement> drives =
         items.stream()
-            .filter(item -> item.text("ResourceType").equals(DISK))
-            .map(item -> item.text("InstanceID"))
+            .filter(item -> List.of(DISK, STORAGE_EXTENT).contains(item.text("ResourceType")))
             .toList();
+    List<String> ids = drives.stream().map(item -> item.text("InstanceID")).toList();
+    Stream<OvaVm.OvaDisk> marked =
+        IntStream.range(0, drives.size())
+            .filter(i -> isMarkedForBoot(drives.get(i)))
+            .mapToObj(disks::get);
     Stream<OvaVm.OvaDisk> preferred =
         system.all("BootOrderSection").stream()
             .map(entry -> entry.attribute("instanceId"))
             .filter(id -> !id.isEmpty() && ids.contains(id))
             .map(id -> disks.get(ids.indexOf(id)));
     OvaVm.OvaDisk boot =
-        Stream.concat(preferred, disks.stream())
+        Stream.concat(preferred, Stream.concat(marked, disks.stream()))
             .filter(OvaVm.OvaImage.class::isInstance)
             .findFirst()
             .orElseThrow(() -> new InvalidVmException("it contains no disk image"));
@@ -299,10 +330,19 @@ final class OvfReader {
     disks.addFirst(boot);
   }
 
-  private static boolean isWindows(OvfElement system) {
+  private boolean isMarkedForBoot(OvfElement drive) {
+    return drive.text("Connection").matches("(?i).*\\bbootable=true.*")
+        || diskElement(drive.text("HostResource"))
+            .filter(disk ->
+                disk.attribute("boot").equals("true")
+                    || disk.attribute("isBootable").equals("true"))
+            .isPresent();
+  }
+
+  private static boolean runs(OvfElement system, String pattern) {
     return system.all("OperatingSystemSection").stream()
         .flatMap(os -> Stream.of(os.attribute("osType"), os.text("OSType"), os.text("Description")))
-        .anyMatch(text -> text.matches("(?is)(microsoft )?win.*"));
+        .anyMatch(text -> text.matches("(?is)" + pattern));
   }
 
   private void listUnused(OvfElement system, Set<String> vmwareKeys) {

@@ -19,8 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A new VM that is made from a backup. Its devices keep their addresses, so that the guest finds
- * them.
+ * A new VM that is made from a backup or a snapshot. Its devices keep their addresses, so that the
+ * guest finds them.
  *
  * @param saved the record in the backup
  * @param others the VMs that the cluster knows, including those that jobs are creating
@@ -50,7 +50,8 @@ public record RestoredVm(ResourceId name, VmRecord saved, List<VmRecord> others)
         .flatMap(address ->
             spec.networks().stream()
                 .findFirst()
-                .map(network -> List.of(spec.bridge(network), address.replaceFirst("/.*", ""))));
+                .map(
+                    network -> List.of(spec.hostBridge(network), address.replaceFirst("/.*", ""))));
   }
 
   /**
@@ -122,8 +123,8 @@ public record RestoredVm(ResourceId name, VmRecord saved, List<VmRecord> others)
    * addresses or cloud-init settings needs new files, or it would have no network.
    */
   public CloudInitSeed seed(CloudInitSeed old, VmRecord restored) {
-    CloudInitSeed fresh = new CloudInitFiles(restored).seed();
-    return identity(restored).equals(identity(saved))
+    CloudInitSeed fresh = new CloudInitFiles(restored).seed(original().isPresent());
+    return original().isEmpty() && identity(restored).equals(identity(saved))
         ? new CloudInitSeed(fresh.path(), old.files())
         : fresh;
   }

@@ -177,7 +177,7 @@ public final class VmAllocator {
                 .formatted(user.name(), mac, name));
       }
     }
-    String bridge = vm.spec().bridge(name);
+    String bridge = vm.spec().hostBridge(name);
     Optional<VmDevice> known = networks.stream().filter(d -> d.address().equals(mac)).findFirst();
     if (known.isPresent()) {
       reattach(known.get(), name, bridge);

@@ -100,7 +100,8 @@ public record VmPlanner(
     }
     for (String network : spec.networks()) {
       if (record.map(VmRecord::spec).filter(old -> hasSameNetwork(old, network)).isEmpty()) {
-        changes.add(new VmChange.NetworkChange(network, Optional.of(spec.bridge(network))));
+        String tag = spec.vlan(network).map(vlan -> " with VLAN " + vlan.tag()).orElse("");
+        changes.add(new VmChange.NetworkChange(network, Optional.of(spec.bridge(network) + tag)));
       }
     }
     return changes;
@@ -228,7 +229,8 @@ public record VmPlanner(
   private void addSettings(VmRecord old, List<VmChange> changes) {
     StartSettings before = StartSettings.of(old.spec());
     StartSettings after = StartSettings.of(spec);
-    for (String key : VmKeyGroup.SETTINGS.keys().names()) {
+    for (String key :
+        StartSettings.keys(spec.disks().stream().filter(old.spec().disks()::contains).toList())) {
       if (!before.get(key).equals(after.get(key))) {
         changes.add(
             key.equals(VmSpec.ISO)
@@ -241,14 +243,19 @@ public record VmPlanner(
           VmKeyGroup group = VmKeyGroup.of(key).orElseThrow();
           if ((group == VmKeyGroup.CLOUD_INIT || group == VmKeyGroup.STORAGE)
               && !value.equals(old.spec().values().get(key))) {
-            changes.add(new VmChange.IneffectiveChange(key));
+            boolean reachesGuest =
+                group == VmKeyGroup.CLOUD_INIT && !old.attached(DeviceType.SEED).isEmpty();
+            changes.add(
+                reachesGuest
+                    ? new VmChange.SettingChange(key)
+                    : new VmChange.IneffectiveChange(key));
           }
         });
   }
 
   private boolean hasSameNetwork(VmSpec old, String network) {
     return old.networks().contains(network)
-        && old.bridge(network).equals(spec.bridge(network))
+        && old.hostBridge(network).equals(spec.hostBridge(network))
         && old.mac(network).equals(spec.mac(network));
   }
 

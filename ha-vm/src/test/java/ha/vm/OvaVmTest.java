@@ -84,6 +84,43 @@ final class OvaVmTest {
     assertThat(verify(ova)).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ovf:/disk/, ovf:disk/",
+    "Type>17<, Type>19<",
+    "rasd:Address>, rasd:MACAddress>",
+    "(?s)<VirtualSystem .*</VirtualSystem>, <VirtualSystemCollection>$0</VirtualSystemCollection>"
+  })
+  void readsTheSpellingsOfOtherProducers(String pattern, String replacement) throws Exception {
+    OvaVm expected = read(pack());
+    assertThat(sample("vmware")).containsPattern(pattern);
+    describe(sample("vmware").replaceAll(pattern, replacement));
+
+    assertThat(read(pack())).isEqualTo(expected);
+  }
+
+  @Test
+  void followsTheBootFlagOfOvirt() throws Exception {
+    describe(
+        sample("vmware")
+            .replace("shop.nvram", "disk2.vmdk")
+            .replace(
+                "ovf:diskId=\"vmdisk2\"",
+                "ovf:diskId='vmdisk2' ovf:fileRef='file2' ovf:boot='true'"));
+
+    assertThat(read(pack("--transform=s,shop.nvram,disk2.vmdk,")).disks())
+        .startsWith(vmdk("disk2.vmdk", 200));
+  }
+
+  @Test
+  void doesNotNeedTheUefiVariables() throws Exception {
+    shell("sha256sum --tag disk1.vmdk shop.nvram >shop.mf");
+    Path ova = pack("--exclude=*.nvram", "shop.mf");
+
+    assertThat(read(ova).disks()).startsWith(BOOT);
+    assertThat(verify(ova)).isTrue();
+  }
+
   @Test
   void followsTheBootOrderOfVmware() throws Exception {
     String disk2 = "<rasd:HostResource>ovf:/disk/vmdisk2";
@@ -145,7 +182,7 @@ final class OvaVmTest {
           disk1.vmdk      | other.vmdk                          | does not contain other.vmdk
           ovf:/disk/vmdisk2 | /dev/sdb                          | not in the archive
           "700"           | "701"                               | has only 700 of 701 bytes
-          ovf:size="700"  | ovf:compression="gzip"              | compressed with gzip
+          ovf:size="700"  | ovf:compression="zstd"              | compressed with zstd
           ovf:size="700"  | ovf:chunkSize="100"                 | several chunks
           ovf:capacity="40" | ovf:parentRef="vmdisk2"           | since a snapshot
           ovf:fileRef     | ovf:other                           | no disk image
@@ -231,7 +268,7 @@ final class OvaVmTest {
   }
 
   private static OvaVm.OvaDisk vmdk(String member, long gib) {
-    return new OvaVm.OvaImage(member, DiskImage.ImageFormat.VMDK, gib << 30);
+    return new OvaVm.OvaImage(member, DiskImage.ImageFormat.VMDK, gib << 30, false);
   }
 
   private static void assertRefused(Path ova, String message) {

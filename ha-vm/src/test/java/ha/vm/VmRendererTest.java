@@ -70,9 +70,8 @@ final class VmRendererTest {
         .hasMessageContaining("writes <os> itself");
     assertThatThrownBy(() -> SampleVms.create(DISK + "secure-boot: true"))
         .hasMessageContaining("Secure Boot needs UEFI");
-    String six = "disks: {a: S, b: S, c: S, d: S, e: S, f: S}".replace("S", "{size: 1G}");
-    assertThatThrownBy(() -> SampleVms.create(six + "\ndisk-bus: sata"))
-        .hasMessageContaining("only five disks");
+    assertThatThrownBy(() -> SampleVms.create("hypervisor: xen\ndisks: {a: {size: 1G, bus: scsi}}"))
+        .hasMessageContaining("only on KVM");
   }
 
   @Test

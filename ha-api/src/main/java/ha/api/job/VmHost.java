@@ -1,6 +1,8 @@
 package ha.api.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
+import ha.model.vm.BootFirmware;
 import ha.model.vm.DiskImage;
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.HypervisorType;
@@ -132,8 +134,17 @@ public record VmHost(
    *
    * @param bytes the size of the disk that it contains
    * @param obstacle why it cannot be copied, as the end of a sentence
+   * @param firmware present if only this one can boot the disk
    */
-  public record InspectedImage(long bytes, Optional<String> obstacle, Optional<String> warning) {
+  public record InspectedImage(
+      long bytes,
+      Optional<String> obstacle,
+      Optional<String> warning,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<BootFirmware> firmware) {
+    public InspectedImage(long bytes, Optional<String> obstacle, Optional<String> warning) {
+      this(bytes, obstacle, warning, Optional.empty());
+    }
+
     public InspectedImage(long bytes, Optional<String> obstacle) {
       this(bytes, obstacle, Optional.empty());
     }

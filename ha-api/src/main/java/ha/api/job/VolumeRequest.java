@@ -394,6 +394,27 @@ public sealed interface VolumeRequest {
     }
   }
 
+  /**
+   * Creates the VM {@code name} as a copy of {@code original}. It needs format 9.
+   *
+   * @param snapshot absent: the current disks
+   * @param start absent: the copy starts if cloud-init gives it an address of its own
+   */
+  record CloneVm(
+      ResourceId original,
+      ResourceId name,
+      Optional<String> snapshot,
+      SortedMap<String, String> settings,
+      Optional<Boolean> start)
+      implements VolumeRequest {
+    public CloneVm {
+      settings = FixedMap.copyOf(settings);
+    }
+  }
+
+  /** Renames a stopped VM. It needs format 9. */
+  record RenameVm(ResourceId name, ResourceId newName) implements VolumeRequest {}
+
   /** Copies a VM to a directory of {@code node}. It needs format 9. */
   record ExportVm(ResourceId name, NodeName node, String directory) implements VolumeRequest {}
 

@@ -35,6 +35,7 @@ import ha.storage.plan.VolumePlans;
 import ha.storage.plan.VolumeRequests;
 import ha.vm.InvalidVmException;
 import ha.vm.RestoredVm;
+import ha.vm.copy.DiskCopies;
 import ha.vm.job.VmEntry;
 import ha.vm.job.VmJobs;
 import ha.vm.plan.RequestedSpecs;
@@ -48,7 +49,6 @@ import java.util.Optional;
 
 /** Plans the job that creates a VM or a volume from a backup. It changes nothing that exists. */
 final class NewRestore {
-  private static final long MIB = 1 << 20;
 
   private final Preflight preflight;
   private final JobContext context;
@@ -204,12 +204,12 @@ final class NewRestore {
     List<DiskChanges.NewDisk> disks = new ArrayList<>();
     for (BackupFile file : manifest.files()) {
       int number = file.disk().orElseThrow();
-      long nominal = saved.disk(number).bytes();
-      long backing = new NewVolumes(preflight, request.target()).backingBytes(nominal);
-      boolean fits = ManagedVolume.deviceBytes(backing) >= file.bytes();
       disks.add(
-          new DiskChanges.NewDisk(
-              number, fits ? nominal : Math.ceilDiv(file.bytes(), MIB) * MIB, Optional.empty()));
+          DiskCopies.sized(
+              new NewVolumes(preflight, request.target()),
+              number,
+              saved.disk(number).bytes(),
+              file.bytes()));
     }
     disks.sort(Comparator.comparingInt(DiskChanges.NewDisk::number));
     return disks;
@@ -258,18 +258,7 @@ final class NewRestore {
         .plan(JobKind.CREATE, blank.volumes());
   }
 
-  /** The backup overwrites every block through DRBD, so it replaces the zeros and the mkfs. */
   private static List<JobStep> filledFromBackup(List<JobStep> creation) {
-    List<JobStep> steps = new ArrayList<>();
-    for (JobStep step : creation) {
-      JobAction action = step.action();
-      if (action != JobAction.ZERO && action != JobAction.CREATE_FILE_SYSTEM) {
-        steps.add(step);
-      }
-      if (action == JobAction.INITIALIZE || action == JobAction.INITIALIZE_SINGLE) {
-        steps.add(new JobStep(JobAction.FILL_FROM_BACKUP, step.volume(), step.nodes()));
-      }
-    }
-    return steps;
+    return DiskCopies.filled(creation, JobAction.FILL_FROM_BACKUP, Optional.empty());
   }
 }

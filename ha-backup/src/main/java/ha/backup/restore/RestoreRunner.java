@@ -13,6 +13,7 @@ import ha.storage.host.DiskOverwrite;
 import ha.storage.host.ReplicaSteps;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
+import ha.vm.copy.NewDiskWriter;
 import ha.vm.snapshot.OverwriteSteps;
 import java.io.IOException;
 import java.util.List;

@@ -15,6 +15,7 @@ import ha.model.backup.BackupManifest;
 import ha.model.json.Json;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageTools.StorageTask;
+import ha.vm.copy.NewDiskWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -140,16 +140,11 @@ final class RecordedPlansTest {
       case CREATE -> newVolume();
       case PATCH ->
           upgraded(new VolumeRequest.PatchServers(List.of(), PatchDetail.PatchMode.UPDATE));
-      case DRILL ->
-          upgraded(
-              new VolumeRequest.RunDrill(
-                  StorageTarget.DEFAULT,
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.of(ALICE),
-                  true,
-                  true,
-                  true));
+      case DRILL -> upgraded(drill());
+      case RENAME_VM -> {
+        cluster.stop(WEB);
+        yield upgraded(new VolumeRequest.RenameVm(WEB, NEW));
+      }
       case EXPORT_VM -> upgraded(new VolumeRequest.ExportVm(WEB, ALICE, "/mnt/usb"));
       case GROW -> new VolumeRequest.GrowVolume(DISK, 3 * GIB);
       case VERIFY -> new VolumeRequest.VerifyVolume(DISK);
@@ -196,6 +191,17 @@ final class RecordedPlansTest {
       case SYNC_IMAGE -> new VolumeRequest.SyncImage(image(), BOB, false);
       case REMOVE_IMAGE -> new VolumeRequest.RemoveImage(image());
     };
+  }
+
+  private static VolumeRequest drill() {
+    return new VolumeRequest.RunDrill(
+        StorageTarget.DEFAULT,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(ALICE),
+        true,
+        true,
+        true);
   }
 
   private static VolumeRequest newVolume() {

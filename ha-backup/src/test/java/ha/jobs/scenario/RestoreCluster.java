@@ -13,6 +13,7 @@ import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.ApplyVm;
 import ha.api.job.VolumeRequest.RestoreAsNew;
 import ha.api.job.VolumeRequest.StorageTarget;
+import ha.jobs.LeaderStep;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.backup.BackupFile;
@@ -22,6 +23,7 @@ import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobResult;
 import ha.model.job.JobStep;
+import ha.model.ledger.LedgerEntry;
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmRecord;
@@ -171,5 +173,11 @@ final class RestoreCluster {
   void report(StepOutcome outcome) {
     Job job = leader.job();
     leader.report(job.stepId(), job.waitingFor().stream().findFirst().orElse(ALICE), outcome);
+  }
+
+  void stop(ResourceId vm) {
+    leader.commit(
+        List.of(new LedgerEntry.OverrideSet(leader.now, LeaderStep.stopOf(vm), "root", "")));
+    leader.states.keySet().removeIf(key -> key.contains(vm));
   }
 }

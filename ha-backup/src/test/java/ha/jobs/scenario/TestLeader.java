@@ -42,6 +42,8 @@ import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.syntax.FindingCode;
 import ha.storage.plan.VolumeJobs;
 import ha.storage.plan.VolumeRequests;
+import ha.vm.copy.CloneJobs;
+import ha.vm.copy.RenameJobs;
 import ha.vm.drill.DrillJobs;
 import ha.vm.export.ExportJobs;
 import ha.vm.image.ImageJobs;
@@ -71,6 +73,8 @@ final class TestLeader {
               PatchJobs.TYPES,
               DrillJobs.TYPES,
               ExportJobs.TYPES,
+              CloneJobs.TYPES,
+              RenameJobs.TYPES,
               BackupJobs.TYPES,
               RestoreJobs.TYPES),
           List.of(SnapshotReserve::protect, VolumeRequests::warnOfSingleReplica));

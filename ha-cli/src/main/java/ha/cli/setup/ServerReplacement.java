@@ -4,6 +4,7 @@ import ha.api.Endpoints;
 import ha.api.ReplicatedVolumes;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.api.job.VolumeRequest;
+import ha.cli.CommandFailure;
 import ha.cli.Consent;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -73,7 +74,9 @@ final class ServerReplacement {
       throw new SetupFailure(
           SetupCode.NODE_NOT_REPLACEABLE,
           "'%s' is not one of the other servers (%s)".formatted(old, Phrases.list(others)),
-          "run the command on a server that stays; if the new server has already joined, remove any 'votes: 0' from its entry with hactl config edit, and run: hactl volume replicate");
+          "run the command on a server that stays; if the new server has already joined, remove any"
+              + " 'votes: 0' from its entry with hactl config edit, and run: hactl volume"
+              + " replicate");
     }
     requireCurrentData(session, old);
     if (session.status().node(old).orElseThrow().standing() == Standing.MEMBER
@@ -96,7 +99,10 @@ final class ServerReplacement {
     try {
       consequences.addAll(jobs.send(request, true).warnings());
     } catch (CommandFailure e) {
-      context.err().println("If " + node + " cannot be repaired, shut it down yourself, and repeat the command.");
+      context
+          .err()
+          .println(
+              "If " + node + " cannot be repaired, shut it down yourself, and repeat the command.");
       throw e;
     }
     consequences.add(
@@ -105,7 +111,9 @@ final class ServerReplacement {
     consequences.add(
         "If the new server has an older CPU or one from another vendor, the VMs will need a"
             + " restart. The join checks that.");
-    consequences.add("To undo this before a new server has joined, boot %s, and run there: systemctl enable --now had".formatted(node));
+    consequences.add(
+        "To undo this before a new server has joined, boot %s, and run there: systemctl enable --now had"
+            .formatted(node));
     new Consent(context, yes).ask(consequences, "Power off " + node + "?");
     return jobs.run(request) == ExitCode.OK;
   }

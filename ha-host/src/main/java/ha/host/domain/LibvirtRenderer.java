@@ -1,5 +1,7 @@
 package ha.host.domain;
 
+import ha.model.key.Spelling;
+import ha.model.vm.DiskBus;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
@@ -7,7 +9,9 @@ import ha.model.vm.VmSpec;
 import ha.model.xml.XmlTree;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,7 +34,10 @@ final class LibvirtRenderer implements VmRenderer {
       </hyperv>
       """;
 
-  /** The guest boots from its disk first, so an installer runs only while that disk is empty. */
+  /**
+   * By default, the guest boots from its disk first, so an installer runs only while that disk is
+   * empty.
+   */
   private static String generated(VmRecord vm) {
     VmSpec spec = vm.spec();
     FirmwareXml firmware = new FirmwareXml(vm);
@@ -105,6 +112,10 @@ final class LibvirtRenderer implements VmRenderer {
     for (int port = 1; port <= PciLayout.PORTS; port++) {
       xml.append("<controller type='pci' index='" + port + "' model='pcie-root-port'/>");
     }
+    vm.attached(DeviceType.DISK).stream()
+        .map(disk -> DrivePorts.controller(disk, vm.spec().bus(disk.name())))
+        .distinct()
+        .forEach(xml::append);
     PciLayout layout = PciLayout.of(vm);
     return xml
         + """
@@ -151,7 +162,7 @@ final class LibvirtRenderer implements VmRenderer {
 
   private static String disk(VmRecord vm, VmDevice disk) {
     boolean converted = vm.convertedFrom().isPresent() && disk.port() == PciLayout.INLINE_DISK;
-    boolean sata = vm.spec().hasSataDisks();
+    DiskBus bus = vm.spec().bus(disk.name());
     return """
     <disk type='block' device='disk'>
       <driver name='qemu' type='raw' cache='none' io='native'%s/>
@@ -161,10 +172,16 @@ final class LibvirtRenderer implements VmRenderer {
         .formatted(
             vm.spec().flag("discard") ? " discard='unmap'" : "",
             disk.source(),
-            sata ? SataPorts.target(disk) : disk.address(),
-            sata ? "sata" : "virtio",
+            bus == DiskBus.VIRTIO ? disk.address() : DrivePorts.target(disk),
+            Spelling.of(bus),
             converted ? "" : "<serial>" + disk.name() + "</serial>",
-            sata ? "" : pci(disk.port()));
+            switch (bus) {
+              case VIRTIO -> pci(disk.port());
+              case SCSI ->
+                  "<address type='drive' controller='0' bus='0' target='0' unit='%d'/>"
+                      .formatted(DrivePorts.port(disk) - 1);
+              case SATA -> "";
+            });
   }
 
   private static String pci(int port) {
@@ -186,12 +203,6 @@ final class LibvirtRenderer implements VmRenderer {
     if (vm.spec().value("xen-type").isPresent()) {
       return List.of("'xen-type' applies only to Xen; remove it, or set hypervisor: xen");
     }
-    if (vm.spec().hasSataDisks()
-        && !vm.attached(DeviceType.DISK).stream().allMatch(SataPorts::hasPort)) {
-      return List.of(
-          "SATA allows only five disks, including detached ones; delete a disk, or set disk-bus:"
-              + " virtio");
-    }
     try {
       return raw(vm).stream()
           .filter(element ->
@@ -210,9 +221,12 @@ final class LibvirtRenderer implements VmRenderer {
     XmlTree domain = XmlTree.parseEditable(generated(vm));
     List<XmlTree> raw = raw(vm);
     // The user's own list of threads may lack the first one.
-    if (!vm.spec().hasSataDisks()
+    if (vm.spec().disks().stream().anyMatch(disk -> vm.spec().bus(disk) != DiskBus.SATA)
         && raw.stream().noneMatch(element -> element.name().startsWith("iothread"))) {
       addIoThread(domain);
+    }
+    if (vm.spec().value(VmSpec.BOOT).isPresent()) {
+      setBootOrder(domain, vm);
     }
     merge(domain, raw);
     if (domain.children().stream().anyMatch(element -> element.name().startsWith("qemu:"))) {
@@ -229,7 +243,33 @@ final class LibvirtRenderer implements VmRenderer {
     domain.children().add(XmlTree.parseEditable("<iothreads>1</iothreads>"));
     domain.all("devices/disk").stream()
         .filter(disk -> disk.first("readonly").isEmpty())
+        .filter(disk -> disk.attribute("target", "bus").equals("virtio"))
         .forEach(disk -> disk.first("driver").orElseThrow().attributes().put("iothread", "1"));
+    domain.all("devices/controller").stream()
+        .filter(controller -> controller.attribute("type").equals(Optional.of("scsi")))
+        .forEach(controller ->
+            controller.children().add(XmlTree.parseEditable("<driver iothread='1'/>")));
+  }
+
+  /** A hot-plugged device has no place in the order, which the running guest may not have. */
+  private static void setBootOrder(XmlTree domain, VmRecord vm) {
+    domain.first("os").orElseThrow().children().removeIf(element -> element.name().equals("boot"));
+    Map<String, String> names = new HashMap<>();
+    vm.attached(DeviceType.DISK).forEach(disk -> names.put(disk.source(), disk.name()));
+    vm.attached(DeviceType.NETWORK).forEach(nic -> names.put(nic.address(), nic.name()));
+    for (XmlTree device : domain.first("devices").orElseThrow().children()) {
+      String name =
+          device
+              .attribute("device")
+              .filter(VmSpec.CDROM::equals)
+              .orElse(
+                  names.getOrDefault(
+                      device.attribute("source", "dev") + device.attribute("mac", "address"), ""));
+      int order = vm.bootOrder().indexOf(name) + 1;
+      if (order > 0) {
+        device.children().add(XmlTree.parseEditable("<boot order='" + order + "'/>"));
+      }
+    }
   }
 
   /** A raw element replaces the generated one with its name, but most devices are added. */
@@ -259,11 +299,12 @@ final class LibvirtRenderer implements VmRenderer {
       XmlTree domain = XmlTree.parseEditable(output);
       SortedMap<String, String> devices = new TreeMap<>();
       StartSettings started = StartSettings.in(domain.text("metadata/ha:vm").orElse(""));
-      boolean sata = new VmSpec(List.of(), List.of(), false, started.values()).hasSataDisks();
+      List<String> targets = domain.attributes("devices/disk/target", "dev");
       for (XmlTree disk : domain.all("devices/disk")) {
         String target = disk.attribute("target", "dev");
+        String address = DrivePorts.address(target);
         devices.put(
-            sata ? SataPorts.address(target) : target,
+            started.hasDrives() && !targets.contains(address) ? address : target,
             disk.attribute("source", "dev") + disk.attribute("source", "file"));
       }
       for (XmlTree nic : domain.all("devices/interface")) {

@@ -5,7 +5,6 @@ import ha.model.ResourceId;
 import ha.model.json.Json;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
-import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import java.util.ArrayList;
@@ -56,7 +55,7 @@ public record RunningVm(SortedMap<String, String> settings, SortedMap<String, St
     StartSettings configured = StartSettings.of(vm.spec());
     StartSettings started = started(vm);
     List<PendingChange> changes = new ArrayList<>();
-    for (String key : VmKeyGroup.SETTINGS.keys().names()) {
+    for (String key : StartSettings.keys(vm.spec().disks())) {
       changes.add(
           key.equals(VmSpec.ISO)
               ? new PendingChange(key, cd(vm), vm.spec().iso())

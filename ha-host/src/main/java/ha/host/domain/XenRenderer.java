@@ -63,7 +63,13 @@ public final class XenRenderer implements VmRenderer {
     if (vm.spec().flag("discard")) {
       return List.of("'discard' does not apply to Xen; remove it");
     }
-    for (String key : VmSpec.PLATFORM_KEYS) {
+    if (vm.spec().value(VmSpec.BOOT).isPresent()
+        && (isPvh(vm) || !vm.bootDisk().equals(vm.disks().getFirst()))) {
+      return List.of("on Xen, 'boot' needs xen-type: hvm, and cannot select a further disk");
+    }
+    for (String key :
+        Stream.concat(VmSpec.PLATFORM_KEYS.stream(), vm.spec().disks().stream().map(VmSpec::busKey))
+            .toList()) {
       if (!vm.spec().value(key).equals(VmKeyGroup.key(key).orElseThrow().usual())) {
         return List.of("'" + key + "' is supported only on KVM; remove it from this Xen guest");
       }
@@ -85,7 +91,8 @@ public final class XenRenderer implements VmRenderer {
     String boot =
         isPvh(vm)
             ? "type = \"pvh\"\nkernel = \"" + BOOT_LOADER + "\""
-            : "type = \"hvm\"\nboot = \"cd\"\nserial = \"pty\"\nvnc = 1\nvnclisten = \"127.0.0.1\"";
+            : "type = \"hvm\"\nboot = \"%s\"\nserial = \"pty\"\nvnc = 1\nvnclisten = \"127.0.0.1\""
+                .formatted(bootLetters(vm));
     List<String> disks = new ArrayList<>(devices(vm, DeviceType.DISK));
     disks.addAll(devices(vm, DeviceType.SEED));
     Optional.of(new CdDrive(vm))
@@ -115,6 +122,16 @@ public final class XenRenderer implements VmRenderer {
                 isPvh(vm) ? HVM : "pv",
                 StartSettings.of(spec).stamp())
         + spec.value(VmSpec.RAW).map(raw -> raw.strip() + "\n").orElse("");
+  }
+
+  private static String bootLetters(VmRecord vm) {
+    return vm.spec().value(VmSpec.BOOT).isEmpty()
+        ? "cd"
+        : vm.bootOrder().stream()
+            .map(name ->
+                name.equals(VmSpec.CDROM) ? "d" : vm.spec().disks().contains(name) ? "c" : "n")
+            .distinct()
+            .collect(Collectors.joining());
   }
 
   private List<String> devices(VmRecord vm, DeviceType type) {

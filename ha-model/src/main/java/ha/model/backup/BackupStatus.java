@@ -85,6 +85,19 @@ public record BackupStatus(
         unprunedSince.or(() -> Optional.of(backup.at())));
   }
 
+  public BackupStatus renamed(BackupSubject next) {
+    return new BackupStatus(
+        next, repository, since, last, failure, test, passedTest, unprunedSince);
+  }
+
+  /**
+   * Includes the backups from before a rename, but not those of an earlier VM on the same volume.
+   */
+  public boolean covers(StoredBackup backup) {
+    return backup.subject().equals(subject)
+        || (subject.hasSameDisks(backup.subject()) && !backup.at().isBefore(since));
+  }
+
   /** After a prune job. {@code newest} is the newest backup that it has left. */
   public BackupStatus pruned(Optional<StoredBackup> newest) {
     return new BackupStatus(

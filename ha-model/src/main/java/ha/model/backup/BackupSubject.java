@@ -3,6 +3,7 @@ package ha.model.backup;
 import ha.model.NodeName;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
+import java.util.List;
 
 /**
  * The VM, volume or node that a backup contains.
@@ -31,6 +32,17 @@ public record BackupSubject(SubjectKind kind, String name, String source) {
 
   public static BackupSubject of(String cluster, NodeName node) {
     return new BackupSubject(SubjectKind.CLUSTER, node.value(), cluster);
+  }
+
+  /** True for the same VM under any name. */
+  public boolean hasSameDisks(BackupSubject other) {
+    return kind == SubjectKind.VM && other.kind == kind && other.source.equals(source);
+  }
+
+  /** True if it had this name at its backup, or has it now among these VMs. */
+  public boolean isKnownAs(String wanted, List<VmRecord> vms) {
+    return name.equals(wanted)
+        || vms.stream().anyMatch(vm -> vm.name().value().equals(wanted) && hasSameDisks(of(vm)));
   }
 
   /** Such as {@code the VM web}. */

@@ -126,6 +126,9 @@ public enum JobAction {
   ADD_PEER("connect %s to its second replica", Trait.INTERRUPTIBLE),
 
   CHECK_EXPORT("check the directory for the export of %s", Trait.FAILS_IF_OFF),
+  UPDATE_SEED("update the cloud-init settings of %s", Trait.FAILS_IF_OFF),
+  FILL_FROM_SNAPSHOT("copy the original disk to %s", Trait.FAILS_IF_OFF),
+  RENAME_VM("rename %s", Trait.PLAIN),
   EXPORT_DISKS("copy the disks of %s", Trait.FAILS_IF_OFF),
   FINISH_EXPORT("write the definition of %s", Trait.FAILS_IF_OFF),
   DISCARD_EXPORT("delete the incomplete export of %s", Trait.SKIPPED_IF_OFF),

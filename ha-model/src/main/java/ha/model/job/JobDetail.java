@@ -6,6 +6,7 @@ import java.util.Optional;
 /** The part of a {@link JobPlan} that only one family of jobs has. It needs format 8. */
 public sealed interface JobDetail
     permits BackupDetail,
+        CloneDetail,
         DrillDetail,
         ExportDetail,
         ImageDetail,

@@ -94,7 +94,8 @@ public record JobPlan(
     REPAIR_BACKUPS,
     PATCH,
     DRILL,
-    EXPORT_VM
+    EXPORT_VM,
+    RENAME_VM
   }
 
   /** Such as {@code volume create web}. */

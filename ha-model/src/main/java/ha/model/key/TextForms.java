@@ -36,7 +36,7 @@ public final class TextForms {
       case "MAC address" ->
           matching(
               "(?i)(?![0:]+$)[0-9a-f][02468ace](:[0-9a-f]{2}){5}",
-              "a unicast MAC address", "52:54:00:12:34:56");
+              "a unicast MAC address with colons", "52:54:00:12:34:56");
       case "IP address" -> form(TextForms::isAddress, "an IP address", "10.0.0.254");
       case "IP address/prefix" ->
           form(TextForms::hasPrefix, "an IP address with a prefix length", "10.0.0.50/24");

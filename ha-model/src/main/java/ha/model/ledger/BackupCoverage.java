@@ -100,7 +100,9 @@ public record BackupCoverage(Definitions definitions, ClusterRecord record) {
   }
 
   public Optional<VmRecord> vm(BackupSubject subject) {
-    return record.vms().stream().filter(vm -> BackupSubject.of(vm).equals(subject)).findFirst();
+    return record.vms().stream()
+        .filter(vm -> BackupSubject.of(vm).hasSameDisks(subject))
+        .findFirst();
   }
 
   public Optional<ManagedVolume> volume(BackupSubject subject) {

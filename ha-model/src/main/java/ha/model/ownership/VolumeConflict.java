@@ -4,7 +4,7 @@ import ha.model.ResourceId;
 import java.util.Optional;
 
 /**
- * A VM or file system that names a device which is not its own volume.
+ * A resource that names a device which is not its own volume.
  *
  * @param expected the volume that the resource was configured for, if that is known
  * @param actual the managed volume that has the device now; a later one if the names are equal

@@ -14,6 +14,7 @@ import ha.model.vm.VmDevice;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.yaml.check.ResourceDependencies;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -117,6 +118,40 @@ public final class VolumeOwnership {
                         .or(() -> ownership.replaced(user, device, deleted))
                         .stream()))
         .toList();
+  }
+
+  /**
+   * Resources of other agents that name a volume without depending on it. They may only read it.
+   */
+  public static List<VolumeConflict> suspects(
+      Definitions definitions, List<ManagedVolume> volumes) {
+    VolumeOwnership ownership = new VolumeOwnership(definitions, volumes, _ -> Optional.empty());
+    List<VolumeConflict> found = new ArrayList<>();
+    for (Primitive resource : definitions.primitives()) {
+      if (ownership.users.containsKey(resource.id())
+          || resource.agent().has(AgentTrait.VIRTUAL_MACHINE)) {
+        continue;
+      }
+      List<String> devices =
+          resource.parameters().stream()
+              .flatMap(set -> set.values().values().stream())
+              .flatMap(value -> DEVICE.matcher(value).results())
+              .map(match -> match.group())
+              .distinct()
+              .toList();
+      DeviceUser user = new DeviceUser(resource.id(), devices, Optional.empty());
+      for (String device : devices) {
+        ownership
+            .volumeAt(device)
+            .map(ManagedVolume::name)
+            .filter(name -> !ownership.dependsOn(user, name.value()))
+            .ifPresent(name ->
+                found.add(
+                    new VolumeConflict(
+                        user.id(), device, ownership.unusedDependency(user), Optional.of(name))));
+      }
+    }
+    return found;
   }
 
   /** The devices that a rollback or a recent copy of the configuration may name. */

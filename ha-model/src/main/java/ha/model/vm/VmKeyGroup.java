@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /** A table of VM keys in {@code vms.keys}, with its place in a VM's configuration. */
 public enum VmKeyGroup {
   SETTINGS("", "vm settings", ChangeEffect.NEXT_START),
+  NOTES("", "vm notes", ChangeEffect.LIVE),
   RESTART("", "vm restart", ChangeEffect.LIVE),
   SNAPSHOTS("", "vm snapshots", ChangeEffect.LIVE),
   REPAIR("", "vm repair", ChangeEffect.LIVE),
@@ -18,7 +19,7 @@ public enum VmKeyGroup {
   DISK_IMAGE("disks.*.", "vm disk image", ChangeEffect.CREATION),
   NETWORK("networks.*.", "vm network", ChangeEffect.LIVE),
   STORAGE("storage.", "vm storage", ChangeEffect.CREATION),
-  CLOUD_INIT("cloud-init.", "vm cloud-init", ChangeEffect.CREATION);
+  CLOUD_INIT("cloud-init.", "vm cloud-init", ChangeEffect.NEXT_START);
 
   /** When a value takes effect. */
   public enum ChangeEffect {

@@ -5,6 +5,7 @@ import ha.model.vm.VmDevice.DeviceType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A VM that exists. It is part of the cluster state, and determines the hypervisor's definition.
@@ -40,6 +41,24 @@ public record VmRecord(
 
   public List<VmDevice> attached(DeviceType type) {
     return devices.stream().filter(device -> device.type() == type && !device.detached()).toList();
+  }
+
+  /** The names of the devices that the firmware tries. The first disk is always among them. */
+  public List<String> bootOrder() {
+    return Stream.concat(
+            spec.list(VmSpec.BOOT).stream(), disks().stream().limit(1).map(VmDevice::name))
+        .distinct()
+        .toList();
+  }
+
+  /** The first disk in the {@link #bootOrder}. */
+  public VmDevice bootDisk() {
+    return bootOrder().stream().flatMap(device -> disk(device).stream()).findFirst().orElseThrow();
+  }
+
+  public VmRecord withName(ResourceId next) {
+    return new VmRecord(
+        next, uuid, platform, volume, volumeId, devices, spec, convertedFrom, complete);
   }
 
   /** Includes the detached disks. */

@@ -45,6 +45,9 @@ public record VmSpec(
   public static final String MACHINE_TYPE = "machine-type";
   public static final String FREEZE = "freeze";
   public static final String ISO = "iso";
+  public static final String BOOT = "boot";
+  public static final String CDROM = "cdrom";
+  public static final String DESCRIPTION = "description";
   public static final String RAW = "raw";
   public static final String OS = "os";
   public static final String FIRMWARE = "firmware";
@@ -123,8 +126,21 @@ public record VmSpec(
     return flag(TPM);
   }
 
-  public boolean hasSataDisks() {
-    return value(DISK_BUS).map("sata"::equals).orElse(isWindows());
+  public DiskBus bus(String disk) {
+    return value(busKey(disk))
+        .or(() -> value(DISK_BUS))
+        .map(text -> Spelling.constant(DiskBus.class, text))
+        .orElse(isWindows() ? DiskBus.SATA : DiskBus.VIRTIO);
+  }
+
+  public static String busKey(String disk) {
+    return "disks." + disk + ".bus";
+  }
+
+  /** True for the disk controllers that need format 9. */
+  public boolean needsFurtherController() {
+    return value(DISK_BUS).equals(Optional.of("scsi"))
+        || disks.stream().filter(disk -> bus(disk) == DiskBus.SATA).count() > 5;
   }
 
   public String networkModel() {
@@ -205,6 +221,20 @@ public record VmSpec(
     return value("networks." + network + ".bridge").orElseThrow();
   }
 
+  public Optional<VlanNetwork> vlan(String network) {
+    return value("networks." + network + ".vlan")
+        .map(tag -> new VlanNetwork(bridge(network), Integer.parseInt(tag)));
+  }
+
+  public List<VlanNetwork> vlans() {
+    return networks.stream().flatMap(network -> vlan(network).stream()).toList();
+  }
+
+  /** The bridge to which the hypervisor connects the interface. */
+  public String hostBridge(String network) {
+    return vlan(network).map(VlanNetwork::bridge).orElseGet(() -> bridge(network));
+  }
+
   public Optional<String> mac(String network) {
     return value("networks." + network + ".mac").map(mac -> mac.toLowerCase(Locale.ROOT));
   }
@@ -214,6 +244,7 @@ public record VmSpec(
     Map<String, Object> vm =
         mapping(
             "",
+            VmKeyGroup.NOTES,
             VmKeyGroup.CREATION,
             VmKeyGroup.SETTINGS,
             VmKeyGroup.RESTART,

@@ -1,14 +1,18 @@
 package ha.setup.doctor;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import ha.agents.guest.ConfiguredVm;
+import ha.agents.guest.OpenListeners;
 import ha.api.ApiError;
 import ha.api.BackupHealth;
 import ha.api.ClusterStatus;
 import ha.api.DoctorFinding;
 import ha.api.DoctorFinding.Grade;
+import ha.host.domain.TypedVms;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.message.Code;
+import ha.model.message.Fix;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,6 +56,15 @@ public record DoctorReport(
       List<Code> ignore) {
     List<DoctorFinding> all = new ArrayList<>(ClusterDiagnosis.of(facts));
     sizes.map(SizeDiagnosis::findings).ifPresent(all::addAll);
+    sizes.stream()
+        .map(known ->
+            new TypedVms(known.managed().vms(), known.managed().volumes())
+                .resolve(known.definitions()))
+        .flatMap(resolved -> OpenListeners.warnings(ConfiguredVm.all(resolved)).stream())
+        .forEach(text ->
+            all.add(
+                DoctorFinding.warning(
+                    DoctorCode.VM_OPEN_TO_NETWORK, text, Fix.advice(OpenListeners.FIX))));
     sizes
         .flatMap(known ->
             MachineTypes.aging(

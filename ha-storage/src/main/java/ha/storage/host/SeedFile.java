@@ -3,6 +3,7 @@ package ha.storage.host;
 import ha.model.vm.CloudInitSeed;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 
 /** Writes and deletes this node's copy of a cloud-init seed. */
 public record SeedFile(StorageTools tools, CloudInitSeed seed) {
@@ -10,13 +11,32 @@ public record SeedFile(StorageTools tools, CloudInitSeed seed) {
   /** A job and the {@link VolumeReconciler} can write the same temporary files. */
   private static final Object WRITING = new Object();
 
-  /** An existing file is complete, and a running guest may be using it. */
+  /** A running guest keeps the file that it has opened. */
   public void write() throws IOException, InterruptedException {
     synchronized (WRITING) {
-      if (!tools.succeeds("test", "-e", seed.path())) {
+      if (!tools.succeeds("test", "-e", seed.path()) || isOutdated()) {
         create();
+        if (seed.revision() > 0) {
+          tools.host().write(revisionFile(), Integer.toString(seed.revision()));
+        }
       }
     }
+  }
+
+  boolean isCurrent() throws IOException, InterruptedException {
+    return !tools.host().list(seed.path()).isEmpty() && !isOutdated();
+  }
+
+  private boolean isOutdated() throws IOException, InterruptedException {
+    return seed.revision() > 0
+        && !tools
+            .host()
+            .read(revisionFile())
+            .equals(Optional.of(Integer.toString(seed.revision())));
+  }
+
+  private String revisionFile() {
+    return seed.path() + ".revision";
   }
 
   private void create() throws IOException, InterruptedException {
@@ -33,7 +53,7 @@ public record SeedFile(StorageTools tools, CloudInitSeed seed) {
   }
 
   public void delete() throws IOException, InterruptedException {
-    tools.run("rm", "-rf", seed.path(), partial(), sources());
+    tools.run("rm", "-rf", seed.path(), partial(), sources(), revisionFile());
   }
 
   private String sources() {

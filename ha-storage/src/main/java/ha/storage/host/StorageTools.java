@@ -106,7 +106,8 @@ public record StorageTools(StorageHost host) {
     return outputOf(command, timeout, host.run(command, timeout));
   }
 
-  private static String outputOf(Command command, Duration timeout, CommandOutcome outcome)
+  /** A failure is reported under the name of {@code command}. */
+  public static String outputOf(Command command, Duration timeout, CommandOutcome outcome)
       throws IOException {
     List<String> arguments = command.arguments();
     String tool = String.join(" ", arguments.subList(0, Math.min(2, arguments.size())));

@@ -17,7 +17,9 @@ import ha.model.definition.ResyncRates;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.ledger.ClusterRecord;
+import ha.model.vm.VlanNetwork;
 import ha.model.vm.VmOperation;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.storage.job.VolumeResources;
 import ha.storage.plan.ReplicationLinks;
@@ -108,14 +110,14 @@ public final class VolumeReconciler {
   private void run(CoreSnapshot desired) throws InterruptedException {
     nextPass = tasks.now().plus(MIN_INTERVAL);
     var links = new ReplicationLinks(desired.definitions().orElseThrow(), desired.record());
-    List<String> problems = new ArrayList<>();
+    List<String> problems = restoreVlans(desired);
     for (ManagedVolume volume : desired.record().volumes()) {
       try {
         followLink(volume, links);
         if (mayChange(volume)) {
           update(volume, desired);
           if (warnings.containsKey(volume.id())
-              && host.read(new DrbdConfigFile(volume, host.fenceHandler()).path()).orElse("").isBlank()) {
+              && host.read(DrbdConfigFile.path(volume)).orElse("").isBlank()) {
             problems.add(volume.name() + ": " + warnings.get(volume.id()));
           }
           restoreFiles(volume, links);
@@ -126,6 +128,33 @@ public final class VolumeReconciler {
     }
     cluster.report(problems);
     retryFailedStarts(desired.record());
+  }
+
+  /**
+   * This comes first and ignores jobs, because every boot loses the interfaces. Returns the
+   * problems.
+   */
+  private List<String> restoreVlans(CoreSnapshot state) throws InterruptedException {
+    List<String> problems = new ArrayList<>();
+    for (VmRecord vm : state.record().vms()) {
+      if (state.inMaintenance(self)
+          || !state.definitions().orElseThrow().vms().containsKey(vm.name())
+          || state.record().volume(vm.volume()).flatMap(volume -> volume.on(self)).isEmpty()) {
+        continue;
+      }
+      for (VlanNetwork vlan : vm.spec().vlans()) {
+        try {
+          if (new VlanBridge(new StorageTools(host), vlan).create()) {
+            state.record().vms().stream()
+                .filter(user -> user.spec().vlans().contains(vlan))
+                .forEach(user -> restored(user.name(), "VLAN bridge"));
+          }
+        } catch (IOException e) {
+          problems.add(vm.name() + ": " + e.getMessage());
+        }
+      }
+    }
+    return problems;
   }
 
   /** The new address is recorded only once this host has it, because migrations use it too. */
@@ -167,7 +196,7 @@ public final class VolumeReconciler {
       VolumeResources.ocfs2Stack(links.definitions())
           .ifPresent(stack -> restored(stack.id(), "configuration"));
     }
-    if (volume.seed().isPresent() && host.list(volume.seed().get().path()).isEmpty()) {
+    if (volume.seed().isPresent() && !new SeedFile(tools, volume.seed().get()).isCurrent()) {
       new SeedFile(tools, volume.seed().get()).write();
       links.record().vms().stream()
           .filter(vm -> vm.volumeId().equals(volume.id()))

@@ -15,7 +15,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sha256;
-import ha.model.definition.AgentTrait;
+import ha.model.definition.DrbdVolumes;
 import ha.model.definition.ResourceDefinition;
 import ha.model.job.DrillDetail;
 import ha.model.job.DrillDetail.DrillTest;

@@ -61,6 +61,12 @@ public record ExportJobs(JobDraft draft) {
     if (vm.spec().hasTpm()) {
       draft.warnings.add("The exported TPM needs libvirt 10.10 or later.");
     }
+    vm.spec()
+        .vlans()
+        .forEach(vlan ->
+            draft.warnings.add(
+                "The definition needs a bridge named %s for VLAN %d."
+                    .formatted(vlan.bridge(), vlan.tag())));
     List<NodeName> node = List.of(request.node());
     List<JobStep> undo = new ArrayList<>(snapshot.rollback());
     undo.add(new JobStep(JobAction.DISCARD_EXPORT, vm.name(), node));

@@ -3,7 +3,6 @@ package ha.vm.export;
 import ha.host.domain.StandaloneVm;
 import ha.jobs.NodeHandlers;
 import ha.jobs.NodeStep;
-import ha.model.Sizes;
 import ha.model.job.ExportDetail;
 import ha.model.job.JobAction;
 import ha.model.job.SnapshotFindings;
@@ -17,27 +16,20 @@ import ha.storage.host.DiskStream;
 import ha.storage.host.SeedFile;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
+import ha.vm.SparseFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /** Writes an export to a hidden directory, and moves the complete files out of it. */
 record ExportSteps(NodeStep run, ExportDetail export) {
-  private static final int CHUNK = 1 << 20;
-
-  /** A node whose root file system is full cannot stay a member. */
-  private static final long RESERVE = 512L << 20;
-
   static final NodeHandlers<ExportSteps> HANDLERS =
       new NodeHandlers<ExportSteps>(run -> new ExportSteps(run, run.detail(ExportDetail.class)))
           .on(JobAction.CHECK_EXPORT, ExportSteps::check)
@@ -76,7 +68,7 @@ record ExportSteps(NodeStep run, ExportDetail export) {
               .orElseThrow(() -> new IOException("the snapshot lacks " + device.name()));
       try (InputStream source =
           new DiskStream(host, snapshot.device(volume, disk, run.self()), disk.bytes())) {
-        copy(
+        SparseFiles.write(
             source,
             staged(target().file(device)),
             bytes -> run.progress().accept((int) (100 * done.addAndGet(bytes) / total)));
@@ -89,35 +81,6 @@ record ExportSteps(NodeStep run, ExportDetail export) {
     }
     PrivateFiles.replaceForGood(
         staged(files().getLast()), target().definition().getBytes(StandardCharsets.UTF_8));
-  }
-
-  /** Leaves holes for the chunks that are zero. */
-  static void copy(InputStream source, Path file, IntConsumer copied)
-      throws IOException, InterruptedException {
-    PrivateFiles.replace(file, "");
-    byte[] chunk = new byte[CHUNK];
-    byte[] zeros = new byte[CHUNK];
-    try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rwd")) {
-      long position = 0;
-      for (int length; (length = source.readNBytes(chunk, 0, CHUNK)) > 0; position += length) {
-        if (Thread.interrupted()) {
-          throw new InterruptedException();
-        }
-        if (!Arrays.equals(chunk, 0, length, zeros, 0, length)) {
-          if (file.toFile().getUsableSpace() < RESERVE) {
-            throw new IOException(
-                "the file system has less than "
-                    + Sizes.rounded(RESERVE)
-                    + " left; export to a larger one");
-          }
-          out.seek(position);
-          out.write(chunk, 0, length);
-        }
-        copied.accept(length);
-      }
-      out.setLength(position);
-      out.getFD().sync();
-    }
   }
 
   private void finish() throws IOException, InterruptedException {

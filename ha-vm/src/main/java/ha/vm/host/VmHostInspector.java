@@ -63,7 +63,7 @@ public record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) 
         facts,
         bridges(),
         image.isPresent() && missing.isEmpty()
-            ? Optional.of(new ImageTools(tools, image.get()).inspect())
+            ? Optional.of(new ImageTools(tools, image.get()).inspectForVm())
             : Optional.empty(),
         isoBytes(type),
         missing.isEmpty() ? images() : new TreeMap<>());
@@ -77,7 +77,7 @@ public record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) 
   private SortedMap<String, InspectedImage> images() throws IOException, InterruptedException {
     SortedMap<String, InspectedImage> found = new TreeMap<>();
     for (Map.Entry<String, DiskImage> image : query.images().entrySet()) {
-      found.put(image.getKey(), new ImageTools(tools, image.getValue()).inspect());
+      found.put(image.getKey(), new ImageTools(tools, image.getValue()).inspectForVm());
     }
     return found;
   }

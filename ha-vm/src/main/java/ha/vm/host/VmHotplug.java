@@ -6,6 +6,7 @@ import ha.host.domain.VmRenderer;
 import ha.host.libvirt.LibvirtDriver;
 import ha.host.xen.XenDriver;
 import ha.model.key.Spelling;
+import ha.model.vm.DiskBus;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
@@ -94,7 +95,9 @@ record VmHotplug(StorageTools tools, VmRecord vm) {
 
   private void change(VmDevice device, Optional<String> current)
       throws IOException, InterruptedException {
-    if (current.isEmpty()) {
+    if (device.type() == DeviceType.DISK && vm.spec().bus(device.name()) != DiskBus.VIRTIO) {
+      throw new IOException("only virtio disks have hot-plug; run: hactl restart " + vm.name());
+    } else if (current.isEmpty()) {
       tools.run(driver().attach(vm, device));
     } else if (device.type() == DeviceType.DISK && !current.get().equals(device.source())) {
       // This may be the overlay of a backup, which has the newest data.

@@ -13,19 +13,24 @@ import ha.model.job.VmTarget;
 import ha.model.vm.FirmwareVolume;
 import ha.model.vm.PlannedVm;
 import ha.model.vm.StartObstacle;
-import ha.model.vm.VmDevice;
+import ha.model.vm.VlanNetwork;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
+import ha.storage.host.DiskFile;
 import ha.storage.host.Lvm;
 import ha.storage.host.OpenDevices;
 import ha.storage.host.ReplicaSteps;
+import ha.storage.host.SeedFile;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
+import ha.storage.host.VlanBridge;
 import ha.vm.image.CopyTarget;
+import ha.vm.image.EfiLoaders;
 import ha.vm.image.ImageTools;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,14 +44,28 @@ public record VmStepRunner(StorageTools tools, NodeStep run) {
           .on(JobAction.CHECK_CLOSED, s -> s.requireClosed(s.volume()))
           .on(JobAction.COPY_IMAGE, s -> s.copyImage(s.volume()))
           .on(JobAction.CREATE_FIRMWARE, s -> s.createFirmware(s.volume()))
+          .on(
+              JobAction.UPDATE_SEED,
+              s -> new SeedFile(s.tools, s.target().seed().orElseThrow()).write())
           .reporting(JobAction.UPDATE_GUEST, VmStepRunner::updateGuest);
 
-  /** Why this node could not start the VM. The job may still have to write the seed. */
+  /**
+   * Why this node could not start the VM. The job may still have to create the seed and the VLANs.
+   */
   static Optional<String> obstacle(StorageHost host, VmRecord vm) throws InterruptedException {
-    List<String> seeds = vm.attached(DeviceType.SEED).stream().map(VmDevice::source).toList();
+    List<String> provided = new ArrayList<>();
+    vm.attached(DeviceType.SEED).forEach(seed -> provided.add(seed.source()));
+    for (VlanNetwork vlan : vm.spec().vlans()) {
+      try {
+        var _ = new VlanBridge(new StorageTools(host), vlan).uplink();
+      } catch (IOException e) {
+        return Optional.of(String.valueOf(e.getMessage()));
+      }
+      provided.add(StartObstacle.missingInterface("bridge", vlan.bridge()).subject());
+    }
     return new StartCheck(host)
         .obstacles(vm.hypervisor(), vm.name().value(), VmRenderer.render(vm)).stream()
-            .filter(obstacle -> !seeds.contains(obstacle.subject()))
+            .filter(obstacle -> !provided.contains(obstacle.subject()))
             // The preflight checks report a missing boot loader, with the name of its package.
             .filter(obstacle -> !obstacle.subject().equals(XenRenderer.BOOT_LOADER))
             .map(StartObstacle::text)
@@ -57,6 +76,9 @@ public record VmStepRunner(StorageTools tools, NodeStep run) {
     Optional<String> obstacle = obstacle(tools.host(), target().record().orElseThrow());
     if (obstacle.isPresent()) {
       throw new IOException(obstacle.get());
+    }
+    for (VlanNetwork vlan : target().record().orElseThrow().spec().vlans()) {
+      var _ = new VlanBridge(tools, vlan).create();
     }
   }
 
@@ -121,7 +143,33 @@ public record VmStepRunner(StorageTools tools, NodeStep run) {
     new ReplicaSteps(run)
         .fill(
             "the firmware state was written",
-            _ -> NewFirmware.write(tools, firmware, volume.device()));
+            _ -> {
+              NewFirmware.write(tools, firmware, volume.device());
+              List<String> loaders = firmware == FirmwareVolume.TPM ? List.of() : bootLoaders();
+              if (!loaders.isEmpty()) {
+                try (DiskFile variables = tools.host().open(volume.device(), true)) {
+                  BootEntries.add(variables, loaders);
+                }
+              }
+            });
+  }
+
+  /** Reads this node's replica of the boot disk, which the job has filled before the firmware. */
+  private List<String> bootLoaders() throws IOException, InterruptedException {
+    String device = target().record().orElseThrow().bootDisk().source();
+    ManagedVolume disk =
+        run.job().plan().volumes().stream()
+            .flatMap(one -> one.diskAt(device).stream())
+            .findFirst()
+            .orElseThrow();
+    String path = disk.on(run.self()).orElseThrow().path();
+    if (!tools.succeeds("test", "-b", path)) {
+      return List.of();
+    }
+    tools.run("blockdev", "--flushbufs", path); // DRBD's writes bypass this device's cache.
+    try (DiskFile replica = tools.host().open(path, false)) {
+      return EfiLoaders.on(replica::read, disk.bytes());
+    }
   }
 
   private ManagedVolume volume() {

@@ -30,6 +30,7 @@ public record ImageTools(StorageTools tools, DiskImage image) {
 
   static final Duration NO_LIMIT = ChronoUnit.FOREVER.getDuration();
 
+  private static final Duration INFO_TIMEOUT = Duration.ofMinutes(5);
   private static final long CHUNK_BYTES = 256L << 20;
   private static final Duration CHUNK_TIMEOUT = Duration.ofMinutes(30);
 
@@ -46,6 +47,8 @@ public record ImageTools(StorageTools tools, DiskImage image) {
           Map.entry("7668647866696c65", "a VHDX image. Set the format to vhdx"),
           Map.entry("636f6e6563746978", "a VHD image. Set the format to vhd"),
           Map.entry("3c3c3c20", "a VDI image. Set the format to vdi"),
+          Map.entry("564d4100", "a Proxmox backup. Unpack it with vma extract"),
+          Map.entry("23204469736b2044", "a VMDK descriptor. Use the file NAME-flat.vmdk"),
           Map.entry("1f8b08", "a gzip file" + UNPACK),
           Map.entry("fd377a585a", "an xz file" + UNPACK),
           Map.entry("425a68", "a bzip2 file" + UNPACK),
@@ -80,14 +83,47 @@ public record ImageTools(StorageTools tools, DiskImage image) {
       }
       Map<?, ?> info =
           StorageTools.json(
-              tools.query(
-                  "qemu-img", "info", "--output=json", "-f", image.format().driver(), source),
+              new ImageSandbox(tools, image.path())
+                  .run(
+                      INFO_TIMEOUT,
+                      Optional.empty(),
+                      List.of(
+                          "qemu-img",
+                          "info",
+                          "--output=json",
+                          "-f",
+                          image.format().driver(),
+                          source)),
               Map.class);
       long bytes = info.get("virtual-size") instanceof Number size ? size.longValue() : 0;
       return new InspectedImage(
           bytes, bytes == 0 ? Optional.of("it is empty") : obstacle(info), formatWarning());
     } catch (IOException e) {
       return new InspectedImage(0, Optional.of("it cannot be read: " + e.getMessage()));
+    }
+  }
+
+  /** Also finds out which firmware the disk needs. */
+  public InspectedImage inspectForVm() throws IOException, InterruptedException {
+    InspectedImage found = inspect();
+    if (found.obstacle().isPresent() || found.bytes() < PartitionTable.BYTES) {
+      return found;
+    }
+    Path start = Files.createTempFile("ha-image-", ".raw");
+    try {
+      Files.write(start, new byte[PartitionTable.BYTES]);
+      copy(new CopyTarget(start.toString(), true), 0, PartitionTable.BYTES);
+      try (FileChannel file = FileChannel.open(start)) {
+        return new InspectedImage(
+            found.bytes(),
+            found.obstacle(),
+            found.warning(),
+            PartitionTable.read(OvaArchive.ArchiveReader.of(file, 0)).onlyFirmware());
+      }
+    } catch (IOException e) {
+      return new InspectedImage(0, Optional.of("it cannot be read: " + e.getMessage()));
+    } finally {
+      Files.delete(start);
     }
   }
 
@@ -243,21 +279,24 @@ public record ImageTools(StorageTools tools, DiskImage image) {
    */
   public void copy(CopyTarget target, long offset, long length)
       throws IOException, InterruptedException {
-    tools.run(
-        CHUNK_TIMEOUT,
-        List.of(
-            "qemu-img",
-            "convert",
-            "-n",
-            target.blank() ? "--target-is-zero" : "-S0",
-            "-t",
-            "writeback",
-            "-f",
-            "raw",
-            "-O",
-            "raw",
-            json(slice(source(), offset, length)),
-            json(slice(file(target.path()), offset, length))));
+    var _ =
+        new ImageSandbox(tools, image.path())
+            .run(
+                length > PartitionTable.BYTES ? CHUNK_TIMEOUT : INFO_TIMEOUT,
+                Optional.of(target.path()),
+                List.of(
+                    "qemu-img",
+                    "convert",
+                    "-n",
+                    target.blank() ? "--target-is-zero" : "-S0",
+                    "-t",
+                    "writeback",
+                    "-f",
+                    "raw",
+                    "-O",
+                    "raw",
+                    json(slice(source(), offset, length)),
+                    json(slice(file(target.path()), offset, length))));
   }
 
   private Map<String, Object> file(String path) throws InterruptedException {

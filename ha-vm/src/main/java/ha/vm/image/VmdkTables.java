@@ -35,7 +35,10 @@ final class VmdkTables {
 
   static void check(ImageBytes image) throws IOException {
     if (!image.has(0, SIGNATURE)) {
-      return;
+      // QEMU would take it for a descriptor, and open the files that it names.
+      throw new IncompleteImageException(
+          "it is not a VMDK of a single file. For a disk of ESXi, use the file NAME-flat.vmdk with"
+              + " the format raw");
     }
     ByteBuffer header = image.read(0, SECTOR);
     if (header.getLong(56) == DIRECTORY_AT_END) {

@@ -67,12 +67,15 @@ public final class VmLeaderSteps {
         new ArrayList<>(
             VolumeLeaderSteps.forgetVms(
                 context, old -> old.volumeId().equals(vm.volumeId()) && !old.name().equals(name)));
+    ManagedVolume current = context.record().volume(vm.volume()).orElseThrow();
+    ManagedVolume volume = current.withSeed(target().seed().or(current::seed));
     if (job.plan().kind() == JobKind.CREATE_VM) {
-      ManagedVolume volume = context.record().volume(vm.volume()).orElseThrow();
       new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));
       ManagedVolume ready = volume.withComplete(true);
       entries.add(context.recorded(ready));
       entries.addAll(context.defines(name) ? List.of() : initialRole());
+    } else if (!volume.equals(current)) {
+      entries.add(context.recorded(volume));
     }
     boolean converts = job.plan().kind() == JobKind.CONVERT_VM;
     if (converts && !entry.conversion().equals(vm)) {

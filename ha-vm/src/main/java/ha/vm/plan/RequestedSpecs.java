@@ -9,8 +9,12 @@ import ha.api.job.VolumeRequest.CreateVm;
 import ha.host.domain.TypedVms;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.key.Spelling;
+import ha.model.vm.BootFirmware;
 import ha.model.vm.DiskImage;
+import ha.model.vm.HypervisorType;
 import ha.model.vm.LibraryImage;
+import ha.model.vm.VlanNetwork;
 import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSizes;
@@ -47,6 +51,9 @@ public final class RequestedSpecs {
     values.put(VmSpec.MEMORY, VmSizes.text(request.memoryBytes()));
     values.put(VmSpec.CPUS, Integer.toString(request.cpus()));
     values.put("networks." + network + ".bridge", hosts.bridge(request.bridge()));
+    put.accept(
+        "networks." + network + ".vlan",
+        former.flatMap(spec -> spec.vlan(network)).map(VlanNetwork::tag));
     put.accept("cpu-model", request.cpuModel());
     put.accept("iso", request.iso());
     put.accept("volume", request.volume());
@@ -86,23 +93,31 @@ public final class RequestedSpecs {
             List.of(network),
             request.cloudInit().isPresent(),
             values);
-    return changed(spec, ChangeVm.of(request.name(), settings(request, former), List.of()));
+    Optional<BootFirmware> needed =
+        hosts
+            .firmwareOfImage(spec, InlineVms.DISK)
+            .filter(_ -> hosts.hypervisor() != HypervisorType.XEN);
+    return changed(spec, ChangeVm.of(request.name(), settings(request, former, needed), List.of()));
   }
 
   /** A guest that is already on the volume keeps its firmware. Windows 11 needs all of it. */
-  private static Map<String, String> settings(CreateVm request, Optional<VmSpec> former) {
+  private static Map<String, String> settings(
+      CreateVm request, Optional<VmSpec> former, Optional<BootFirmware> needed) {
     Map<String, String> settings = new TreeMap<>();
     former.ifPresent(spec -> settings.putAll(spec.values()));
-    settings.keySet().retainAll(VmSpec.PLATFORM_KEYS);
+    settings.keySet().removeIf(key -> !VmSpec.PLATFORM_KEYS.contains(key) && !key.endsWith(".bus"));
     settings.putAll(request.settings());
     boolean newWindows = former.isEmpty() && "windows".equals(settings.get(VmSpec.OS));
+    if ("true".equals(settings.get(VmSpec.SECURE_BOOT))) {
+      settings.putIfAbsent(VmSpec.FIRMWARE, "uefi");
+    }
+    needed
+        .filter(firmware -> newWindows || firmware == BootFirmware.UEFI)
+        .ifPresent(firmware -> settings.putIfAbsent(VmSpec.FIRMWARE, Spelling.of(firmware)));
     if (newWindows && !"bios".equals(settings.get(VmSpec.FIRMWARE))) {
       settings.putIfAbsent(VmSpec.FIRMWARE, "uefi");
       settings.putIfAbsent(VmSpec.SECURE_BOOT, "true");
       settings.putIfAbsent(VmSpec.TPM, "true");
-    }
-    if ("true".equals(settings.get(VmSpec.SECURE_BOOT))) {
-      settings.putIfAbsent(VmSpec.FIRMWARE, "uefi");
     }
     return settings;
   }
@@ -139,12 +154,20 @@ public final class RequestedSpecs {
       String[] parts = path.split("\\.", -1);
       Optional.ofNullable(devices.get(parts[0])).ifPresent(names -> names.add(parts[1]));
     }
-    values.putAll(request.set());
+    request.set().forEach((path, value) -> values.put(path, normalized(path, value)));
     VmSpec next = new VmSpec(List.copyOf(disks), List.copyOf(networks), old.cloudInit(), values);
     // Where the entry leaves 'cloud-init' to its default, it continues to do so.
     return old.toYaml().containsKey("cloud-init")
         ? next
         : new VmSpec(next.disks(), next.networks(), next.hasImage(), values);
+  }
+
+  /** A command separates names with commas, and Hyper-V shows a MAC address with hyphens. */
+  private static String normalized(String path, String value) {
+    if (path.equals(VmSpec.BOOT) || path.equals("cloud-init.dns")) {
+      return value.replaceAll("[\\[\\]]", "").strip().replaceAll("[,\\s]+", "\n");
+    }
+    return path.endsWith(".mac") ? value.replace('-', ':') : value;
   }
 
   private static VmKeyGroup group(String path) throws Refusal {

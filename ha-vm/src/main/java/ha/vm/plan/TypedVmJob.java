@@ -1,5 +1,7 @@
 package ha.vm.plan;
 
+import ha.agents.guest.OpenListeners;
+import ha.agents.guest.StartCheck;
 import ha.api.Refusal;
 import ha.api.VmErrors;
 import ha.api.job.VolumeRequest.CreateVm;
@@ -17,6 +19,9 @@ import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobStep;
 import ha.model.job.VmTarget;
+import ha.model.key.Spelling;
+import ha.model.vm.BootFirmware;
+import ha.model.vm.CloudInitSeed;
 import ha.model.vm.DiskImage;
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.FirmwareVolume;
@@ -34,6 +39,7 @@ import ha.storage.plan.NewVolumes;
 import ha.storage.plan.Preflight;
 import ha.vm.CloudInitFiles;
 import ha.vm.InvalidVmException;
+import ha.vm.SeedChange;
 import ha.vm.VmChange;
 import ha.vm.VmPlanner;
 import ha.vm.image.ImageRequests;
@@ -121,8 +127,14 @@ final class TypedVmJob {
     volume.nodes().stream()
         .filter(node -> !nodes.contains(node))
         .forEach(node -> draft.warnings.add(node + " is offline, and has not checked the change."));
+    Optional<CloudInitSeed> seed =
+        creates
+            ? Optional.empty()
+            : SeedChange.plan(draft, volume, planner.record().orElseThrow(), vm);
+    warnAboutGuest(vm, seed.isPresent());
     PlanBuilder job =
-        new PlanBuilder(VmTarget.of(vm, deletedDisk)).on(nodes, JobAction.VALIDATE_VM);
+        new PlanBuilder(VmTarget.of(vm, deletedDisk).withSeed(seed))
+            .on(nodes, JobAction.VALIDATE_VM);
     if (creates && spec.flag("ssh-setup") && nodes.size() > 1) {
       job.add(SshSteps.between(volume));
     }
@@ -136,6 +148,7 @@ final class TypedVmJob {
       job.add(new JobStep(JobAction.JOIN_DISKS, volume.name(), nodes));
     }
     job.byLeader(JobAction.RECORD_VM);
+    seed.ifPresent(_ -> job.on(nodes, JobAction.UPDATE_SEED));
     List<ManagedVolume> volumes = disks.volumes().isEmpty() ? List.of(volume) : disks.volumes();
     if (creates) {
       if (start) {
@@ -146,6 +159,31 @@ final class TypedVmJob {
           .plan(JobKind.CREATE_VM, volumes);
     }
     return changePlan(job, vm, volumes, start, deletedDisk);
+  }
+
+  private void warnAboutGuest(VmRecord vm, boolean newSeed) {
+    draft.warnings.addAll(new CloudInitFiles(vm).warnings());
+    OpenListeners.warning(name, StartCheck.parse(vm.hypervisor(), VmRenderer.render(vm)))
+        .ifPresent(text -> draft.warnings.add(text + "; " + OpenListeners.FIX + "."));
+    if (newSeed
+        && !context.isStopped(name)
+        && changes.stream().anyMatch(VmChange.NetworkChange.class::isInstance)) {
+      draft.warnings.add(
+          "cloud-init configures the new interface at the next start. Run: hactl restart " + name);
+    }
+    if (creates) {
+      hosts
+          .firmwareOfImage(spec, vm.bootDisk().name())
+          .filter(needed -> spec.isUefi() != (needed == BootFirmware.UEFI))
+          .ifPresent(needed ->
+              draft.warnings.add(
+                  "The guest will probably not boot, because its disk is set up only for %s. %s"
+                      .formatted(
+                          needed,
+                          spec.hypervisor() == HypervisorType.XEN
+                              ? "That needs KVM."
+                              : "Set 'firmware' to " + Spelling.of(needed) + ".")));
+    }
   }
 
   private boolean attachesAgain(VmRecord vm) {
@@ -267,9 +305,9 @@ final class TypedVmJob {
     }
     if (firmware != FirmwareVolume.TPM && planner.record().isPresent()) {
       draft.warnings.add(
-          "The new UEFI variables have no boot entries. The guest boots only if its disk has"
-              + " \\EFI\\BOOT\\BOOTX64.EFI, and may ask for the recovery key of an encrypted disk."
-              + " To undo the change, restore the former setting.");
+          "The guest gets new UEFI variables. It boots only if its disk has an EFI system"
+              + " partition, and may ask for the recovery key of an encrypted disk. To undo the"
+              + " change, restore the former setting.");
     }
     NodeName writer = enrolling.stream().findFirst().orElse(nodes.getFirst());
     return new DiskChanges.NewDisk(
@@ -283,6 +321,7 @@ final class TypedVmJob {
     }
     SortedMap<String, String> values = new TreeMap<>(spec.values());
     values.keySet().removeAll(VmSpec.PLATFORM_KEYS);
+    values.remove(VmSpec.BOOT);
     VmSpec first = new VmSpec(spec.disksInBootOrder().subList(0, 1), spec.networks(), true, values);
     try {
       VmRecord vm =

@@ -15,6 +15,7 @@ import ha.model.Sizes;
 import ha.model.Versions;
 import ha.model.message.Fix;
 import ha.model.system.HostPackages;
+import ha.model.vm.BootFirmware;
 import ha.model.vm.DiskImage;
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.FirmwareVolume;
@@ -271,6 +272,15 @@ public final class VmHosts {
     return spec.diskImage(disk, spec.imageNode(disk).orElseGet(having::getFirst)).orElseThrow();
   }
 
+  /** Present if only this firmware can boot the image of the disk. */
+  Optional<BootFirmware> firmwareOfImage(VmSpec spec, String disk) {
+    return hosts.keySet().stream()
+        .filter(
+            node -> spec.image(disk).isPresent() && spec.imageNode(disk).orElse(node).equals(node))
+        .flatMap(node -> inspected(node, disk).flatMap(InspectedImage::firmware).stream())
+        .findFirst();
+  }
+
   private Optional<InspectedImage> inspected(NodeName node, String disk) {
     return Optional.ofNullable(hosts.get(node))
         .flatMap(host -> Optional.ofNullable(host.images().get(disk)).or(host::image));
@@ -348,7 +358,7 @@ public final class VmHosts {
     if (vm.cloudInit() && vm.list("cloud-init.ssh-keys").isEmpty()) {
       warnings.add(
           "Without an SSH key (--ssh-key, or cloud-init.ssh-keys), you cannot log in to a cloud"
-              + " image, which has no password. The cluster cannot add a key later.");
+              + " image, which has no password.");
     }
     if (vm.networks().isEmpty()) {
       warnings.add("The VM has no network. To connect it, add networks: {lan: {bridge: NAME}}");

@@ -28,6 +28,7 @@ import ha.jobs.JobSchedule;
 import ha.jobs.JobType;
 import ha.model.Formats;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
@@ -117,6 +118,12 @@ public final class VmJobTypes {
                 new JobSchedule.DueRequest(
                     new ApplyVm(vm, Optional.empty(), true), reason, "job for the VM " + vm))
             .toList();
+  }
+
+  /** Asks a node about the hypervisor of a configured VM. */
+  public static InventoryQuery hostQueryFor(ResourceId vm, NodeName node, ClusterApi cluster)
+      throws Refusal {
+    return hostQuery(new ApplyVm(vm, Optional.empty(), false), node, cluster);
   }
 
   private static InventoryQuery hostQuery(VmRequest request, NodeName node, ClusterApi cluster)

@@ -95,7 +95,7 @@ record VmDetailsBuilder(
 
   /** A viewer gets this answer, and the key {@code raw} can contain secrets. */
   private static List<SettingDetails> settings(VmSpec spec) {
-    return Stream.of(VmKeyGroup.SETTINGS, VmKeyGroup.SNAPSHOTS)
+    return Stream.of(VmKeyGroup.SETTINGS, VmKeyGroup.SNAPSHOTS, VmKeyGroup.NOTES)
         .flatMap(group -> group.keys().byName().values().stream())
         .filter(key -> !key.name().equals(VmSpec.RAW))
         .map(key ->

@@ -13,10 +13,12 @@ import ha.model.job.JobAction;
 import ha.model.job.JobStep;
 import ha.model.job.VmTarget;
 import ha.model.message.Fix;
+import ha.model.vm.CloudInitSeed;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.storage.plan.Preflight;
+import ha.vm.SeedChange;
 import ha.vm.plan.VmRequests;
 import java.util.Comparator;
 import java.util.List;
@@ -70,15 +72,20 @@ public record OverwriteSteps(ManagedVolume volume, NodeName writer, List<JobStep
         saved.isEmpty()
             ? Optional.empty()
             : new SavedHardware(context, draft, volume).restore(current, saved.get());
+    Optional<CloudInitSeed> seed =
+        restored.isEmpty()
+            ? Optional.empty()
+            : SeedChange.plan(draft, volume, current, restored.get());
     PlanBuilder job =
         new PlanBuilder(
             restored
-                .map(vm -> VmTarget.of(vm, Optional.empty()))
+                .map(vm -> VmTarget.of(vm, Optional.empty()).withSeed(seed))
                 .orElse(VmTarget.of(current.name())));
     restored.ifPresent(_ -> job.on(context.online(volume.nodes()), JobAction.VALIDATE_VM));
     overwrite(job, check, write);
     // The VM may start immediately after the end of the overwrite.
     restored.ifPresent(_ -> job.byLeader(JobAction.RECORD_VM));
+    seed.ifPresent(_ -> job.on(List.of(writer), JobAction.UPDATE_SEED));
     job.add(byLeader(JobAction.END_OVERWRITE));
     return restarts(context, current.name()) ? job.byLeader(JobAction.WAIT_UNTIL_VM_STARTED) : job;
   }

@@ -71,9 +71,10 @@ record SavedHardware(JobContext context, JobDraft draft, ManagedVolume volume) {
   }
 
   private static boolean isHardware(String key) {
-    return VmKeyGroup.of(key)
-        .filter(group -> group == VmKeyGroup.SETTINGS || group == VmKeyGroup.NETWORK)
-        .isPresent();
+    return key.endsWith(".bus")
+        || VmKeyGroup.of(key)
+            .filter(group -> group == VmKeyGroup.SETTINGS || group == VmKeyGroup.NETWORK)
+            .isPresent();
   }
 
   private static boolean isOfOtherDisk(String key, VmSpec saved) {

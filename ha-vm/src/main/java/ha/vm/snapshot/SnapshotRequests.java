@@ -218,7 +218,7 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     return new KnownVolumes(preflight).idle(vm.volume());
   }
 
-  private static VolumeSnapshot existing(ResourceId vm, ManagedVolume volume, String name)
+  public static VolumeSnapshot existing(ResourceId vm, ManagedVolume volume, String name)
       throws Refusal {
     List<String> names = volume.snapshots().stream().map(VolumeSnapshot::name).toList();
     return volume

@@ -2,6 +2,7 @@ package ha.vm.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.vm.SparseFiles;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ final class ExportStepsTest {
     disk[(2 << 20) - 1] = 7;
     Path file = Files.writeString(directory.resolve("web.root.raw"), "an interrupted attempt");
 
-    ExportSteps.copy(new ByteArrayInputStream(disk), file, _ -> {});
+    SparseFiles.write(new ByteArrayInputStream(disk), file, _ -> {});
 
     assertThat(Files.readAllBytes(file)).isEqualTo(disk);
     assertThat(Files.getPosixFilePermissions(file))

@@ -110,7 +110,8 @@ final class ImageToolsTest {
     assertThat(created(ImageFormat.QCOW2, "data_file=" + secret).obstacle())
         .contains("it depends on the data file " + secret);
     assertThat(created(ImageFormat.VMDK, "subformat=monolithicFlat").obstacle())
-        .contains("it is a VMDK that refers to other files");
+        .hasValueSatisfying(
+            text -> assertThat(text).startsWith("it is not a VMDK of a single file"));
   }
 
   @ParameterizedTest

@@ -123,7 +123,8 @@ final class OvaImageTest {
         """
             .formatted(path("host.raw")));
     assertThat(packed(DiskImage.ImageFormat.VMDK).inspect().obstacle())
-        .contains("it is a VMDK that refers to other files");
+        .hasValueSatisfying(
+            text -> assertThat(text).startsWith("it is not a VMDK of a single file"));
 
     tools.run(
         "qemu-img", "create", "-f", "qcow2", "-F", "raw", "-b", path("host.raw"), path("disk"));

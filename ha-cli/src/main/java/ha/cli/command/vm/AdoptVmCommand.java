@@ -82,7 +82,7 @@ final class AdoptVmCommand implements Callable<Integer> {
     }
     if (vm.hasPassword()) {
       throw unsupported(
-          "its screen has a password, which every viewer could read in the configuration",
+          "its screen has a password, which every operator could read in the configuration",
           "keep the definition in a file, and add the VM with hactl resource add");
     }
     List<ManagedVolume> volumes = new Session(context).ask(Endpoints.MANAGED_VOLUMES).volumes();

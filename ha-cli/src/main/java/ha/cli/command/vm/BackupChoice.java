@@ -4,6 +4,7 @@ import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
 import ha.api.backup.BackupError;
 import ha.api.job.BackupMessages.BackupList;
+import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.cli.CommandFailure;
 import ha.cli.Session;
 import ha.cli.command.volume.StorageOptions;
@@ -12,6 +13,7 @@ import ha.model.WallClock;
 import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.backup.StoredBackup;
 import ha.model.message.Fix;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import java.time.Instant;
 import java.util.Comparator;
@@ -19,17 +21,19 @@ import java.util.List;
 import java.util.Optional;
 
 /** Selects the backup that a command restores or tests. */
-record BackupChoice(BackupList repository, List<ManagedVolume> volumes, Instant now) {
+record BackupChoice(
+    BackupList repository, List<ManagedVolume> volumes, List<VmRecord> vms, Instant now) {
   static BackupChoice of(Session session, Instant now) {
-    return new BackupChoice(
-        session.ask(Endpoints.BACKUPS), session.ask(Endpoints.MANAGED_VOLUMES).volumes(), now);
+    BackupList backups = session.ask(Endpoints.BACKUPS);
+    ManagedVolumeList state = session.ask(Endpoints.MANAGED_VOLUMES);
+    return new BackupChoice(backups, state.volumes(), state.vms(), now);
   }
 
   /** Without an ID, the newest backup. The cluster's own VM wins over others with its name. */
   StoredBackup select(String name, Optional<String> id) {
     List<StoredBackup> named =
         repository.backups().stream()
-            .filter(backup -> backup.subject().name().equals(name))
+            .filter(backup -> backup.subject().isKnownAs(name, vms))
             .filter(backup -> backup.id().startsWith(id.orElse("")))
             // A wrong clock must not make an old backup the newest one.
             .sorted(Comparator.comparing(backup -> !WallClock.isInFuture(backup.at(), now)))

@@ -59,7 +59,8 @@ final class BackupCredentialOptions {
       files.put(CredentialFile.PASSWORD.fileName(), line(context, passwordFile));
     }
     if (sshKey != null) {
-      files.put(CredentialFile.SSH_KEY.fileName(), read(context, sshKey));
+      // OpenSSH cannot load a key with the line ends of Windows.
+      files.put(CredentialFile.SSH_KEY.fileName(), read(context, sshKey).replace("\r\n", "\n"));
     }
     if (s3KeyId != null) {
       files.put(CredentialFile.S3_KEY_ID.fileName(), s3KeyId);

@@ -186,8 +186,10 @@ final class CreateVmCommand implements Callable<Integer> {
                     format != null
                         ? "'" + format + "' is not a supported image format"
                         : "the name " + path + " does not show the format of the image",
-                    "set --format to raw, qcow2, vmdk, vhdx, vhd or vdi; Ubuntu's .img files are"
-                        + " qcow2, and a block device is usually raw"));
+                    ForeignFiles.advice(path)
+                        .orElse(
+                            "set --format to raw, qcow2, vmdk, vhdx, vhd or vdi; Ubuntu's .img"
+                                + " files are qcow2, and a block device is usually raw")));
     return Optional.of(
         new DiskImage(new Session(context).here(), ImageCommands.nameOrPath(context, path), found));
   }

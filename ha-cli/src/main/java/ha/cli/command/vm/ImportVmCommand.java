@@ -10,12 +10,12 @@ import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
-import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.job.Job;
 import ha.model.job.JobPlan;
+import ha.model.job.VmTarget;
 import ha.model.message.Fix;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
@@ -30,11 +30,13 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -58,10 +60,11 @@ final class ImportVmCommand implements Callable<Integer> {
 
   private final Context context;
   @Mixin private final JobOptions options = new JobOptions();
+  @Mixin private final CloudInitOptions cloudInit = new CloudInitOptions();
   @Mixin private final StorageOptions storage = new StorageOptions();
   @Mixin private final StorageOptions.NodePairOptions pair = new StorageOptions.NodePairOptions();
 
-  @Parameters(paramLabel = "FILE", description = "OVA file on this node. It is not unpacked.")
+  @Parameters(paramLabel = "FILE", description = "OVA file on this node.")
   private Path file = Path.of("");
 
   @Option(
@@ -109,17 +112,33 @@ final class ImportVmCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     if (!Files.isRegularFile(file)) {
       throw StorageOptions.usage(
           file + " is not a file", "run the command on the node that has the OVA file");
     }
+    Session session = new Session(context);
+    OvaFiles files = new OvaFiles(file, session.here());
+    try {
+      return run(files);
+    } finally {
+      files
+          .deleteUnused(session)
+          .forEach(left ->
+              report(
+                  page -> page.add(Line.WARNING, "Delete " + left + " when the job has ended.")));
+    }
+  }
+
+  private int run(OvaFiles files) throws InterruptedException {
     JobStarter starter = new JobStarter(context, options);
     VolumeRequest.CreateVm request;
     try (FileChannel channel = FileChannel.open(file)) {
       OvaArchive archive = OvaArchive.open(channel);
       OvaVm vm = OvaVm.in(archive);
-      request = checkedRequest(vm, starter); // A refusal should not have to wait for the checksums.
+      files.unpack(archive, vm, text -> report(page -> page.add(text)));
+      // A refusal should not have to wait for the checksums.
+      request = checkedRequest(vm, files, starter);
       report(page -> describe(page, vm));
       boolean verified = archive.verify();
       report(page ->
@@ -144,6 +163,10 @@ final class ImportVmCommand implements Callable<Integer> {
   /** VMware ESXi exports a descriptor and its disks as separate files. */
   private Fix remedy() {
     String base = String.valueOf(file.getFileName());
+    if (DiskImage.ImageFormat.named(ForeignFiles.extension(file)).isPresent()) {
+      return Fix.hactl("vm", "create", "NAME", "--image", file, "--no-cloud-init")
+          .after("this is a disk image; run");
+    }
     return base.endsWith(".ovf")
         ? Fix.run(
                 "tar",
@@ -153,7 +176,11 @@ final class ImportVmCommand implements Callable<Integer> {
                 file.toAbsolutePath().resolveSibling(""),
                 ".")
             .after("if its directory contains only this export, pack the files with")
-        : Fix.advice("copy the file again, or export a single VM again without compression");
+        : Fix.advice(
+            ForeignFiles.advice(file)
+                .orElse(
+                    "if the file is damaged, copy it again; otherwise unpack it with tar, and use"
+                        + " its disks with hactl vm create --image"));
   }
 
   /** With JSON output, the standard output has only the job. */
@@ -183,6 +210,12 @@ final class ImportVmCommand implements Callable<Integer> {
     } else if (!newMacs && vm.networks().stream().anyMatch(network -> network.mac().isEmpty())) {
       page.add(Line.WARNING, "An interface has no MAC address in the file, so it gets a new one.");
     }
+    if (vm.lacksDrivers()) {
+      page.add(
+          Line.WARNING,
+          "This Windows has no drivers for SATA and e1000e. It boots only if you have installed"
+              + " those, or the virtio drivers, before the export.");
+    }
     if (!vm.unused().isEmpty()) {
       page.heading("Not used");
       vm.unused().forEach(part -> page.add(Line.of("  - "), part));
@@ -194,43 +227,59 @@ final class ImportVmCommand implements Callable<Integer> {
    * Each disk gets its declared capacity or the size of its image, whichever is larger. Only the
    * daemon can read the images, so their sizes come from a dry run.
    */
-  private VolumeRequest.CreateVm checkedRequest(OvaVm vm, JobStarter starter) {
-    VolumeRequest.CreateVm imageSizes = request(vm, _ -> Optional.empty());
+  private VolumeRequest.CreateVm checkedRequest(OvaVm vm, OvaFiles files, JobStarter starter) {
+    boolean xen =
+        hypervisor == null
+            ? VmReadiness.isXenHost()
+            : CreateVmCommand.hypervisor(hypervisor) == HypervisorType.XEN;
+    SortedMap<String, String> stated = vm.hardware(xen);
+    if (!vm.uefi()) {
+      // Without these keys, the daemon chooses the firmware from the disk.
+      stated.keySet().removeAll(Set.of(VmSpec.FIRMWARE, VmSpec.OS));
+    }
+    VolumeRequest.CreateVm imageSizes = request(vm, stated, files, _ -> Optional.empty());
     Optional<JobPlan> plan = starter.send(imageSizes, true).job().map(Job::plan);
+    boolean uefi =
+        plan.flatMap(JobPlan::target).flatMap(VmTarget::spec).filter(VmSpec::isUefi).isPresent();
+    if (uefi && !vm.uefi()) {
+      report(page -> page.add("The VM gets UEFI, although the descriptor does not ask for it."));
+    }
     VolumeRequest.CreateVm request =
-        request(vm, image -> plan.flatMap(planned -> largerCapacity(image, planned)));
+        request(
+            vm,
+            (uefi ? vm.withUefi() : vm).hardware(xen),
+            files,
+            image -> plan.flatMap(planned -> largerCapacity(image, files, planned)));
     if (!request.equals(imageSizes)) {
       starter.send(request, true);
     }
     return request;
   }
 
-  private static Optional<Long> largerCapacity(OvaVm.OvaImage image, JobPlan plan) {
+  private static Optional<Long> largerCapacity(OvaVm.OvaImage image, OvaFiles files, JobPlan plan) {
     return plan.steps().stream()
-        .filter(step -> step.image().flatMap(DiskImage::member).equals(Optional.of(image.member())))
+        .filter(step -> step.image().equals(Optional.of(files.of(image))))
         .findFirst()
         .filter(copy -> plan.volume(copy).bytes() < image.capacityBytes())
         .map(_ -> image.capacityBytes());
   }
 
   private VolumeRequest.CreateVm request(
-      OvaVm vm, Function<OvaVm.OvaImage, Optional<Long>> diskBytes) {
-    NodeName here = new Session(context).here();
-    String path = file.toAbsolutePath().normalize().toString();
-    Optional<HypervisorType> type =
-        Optional.ofNullable(hypervisor).map(CreateVmCommand::hypervisor);
-    SortedMap<String, String> values =
-        vm.hardware(type.map(HypervisorType.XEN::equals).orElseGet(VmReadiness::isXenHost));
+      OvaVm vm,
+      SortedMap<String, String> values,
+      OvaFiles files,
+      Function<OvaVm.OvaImage, Optional<Long>> diskBytes) {
     for (int i = 1; i < vm.disks().size(); i++) {
       String disk = "disks.disk" + number(i, vm.disks()) + ".";
       switch (vm.disks().get(i)) {
         case OvaVm.OvaEmptyDisk empty -> values.put(disk + "size", VmSizes.text(empty.bytes()));
         case OvaVm.OvaImage image -> {
           diskBytes.apply(image).ifPresent(bytes -> values.put(disk + "size", VmSizes.text(bytes)));
-          values.put(disk + "image", path);
-          values.put(disk + "image-member", image.member());
+          DiskImage source = files.of(image);
+          values.put(disk + "image", source.path());
+          source.member().ifPresent(member -> values.put(disk + "image-member", member));
           values.put(disk + "format", image.format().text());
-          values.put(disk + "image-node", here.value());
+          values.put(disk + "image-node", source.node().value());
         }
       }
     }
@@ -243,15 +292,15 @@ final class ImportVmCommand implements Callable<Integer> {
             .map(StorageOptions::bytes)
             .orElse(vm.memoryBytes()),
         vm.cpus(),
-        Optional.of(new DiskImage(here, path, boot.format(), Optional.of(boot.member()))),
+        Optional.of(files.of(boot)),
         Optional.empty(),
         Optional.empty(),
         diskBytes.apply(boot),
         storage.target(pair),
-        type,
+        Optional.ofNullable(hypervisor).map(CreateVmCommand::hypervisor),
         bridge(vm.networks().isEmpty() ? "" : vm.networks().getFirst().name()),
         Optional.empty(),
-        Optional.empty(),
+        cloudInit.settings(false),
         !noSshSetup,
         !noStart,
         values);
@@ -303,7 +352,11 @@ final class ImportVmCommand implements Callable<Integer> {
 
   private static ResourceId defaultName(OvaVm vm) {
     String plain =
-        vm.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+        Normalizer.normalize(vm.name(), Normalizer.Form.NFD)
+            .replaceAll("\\p{M}", "")
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("[^a-z0-9]+", "-")
+            .replaceAll("^-|-$", "");
     if (!plain.matches("[a-z].{0,34}")) {
       throw StorageOptions.usage(
           "'" + vm.name() + "' cannot be used as the name of a VM", "add --name NAME");

@@ -26,6 +26,7 @@ import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.backup.StoredBackup;
 import ha.model.definition.Definitions;
 import ha.model.ledger.BackupCoverage;
+import ha.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -112,11 +113,12 @@ record VmBackupCommands(Context context) {
     public Integer call() {
       Session session = new Session(context);
       BackupList all = session.ask(Endpoints.BACKUPS);
+      List<VmRecord> vms = name == null ? List.of() : session.ask(Endpoints.MANAGED_VOLUMES).vms();
       BackupList shown =
           new BackupList(
               all.repository(),
               all.backups().stream()
-                  .filter(backup -> name == null || backup.subject().name().equals(name))
+                  .filter(backup -> name == null || backup.subject().isKnownAs(name, vms))
                   .toList(),
               all.incomplete());
       context.show(

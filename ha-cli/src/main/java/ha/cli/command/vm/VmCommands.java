@@ -50,6 +50,8 @@ public record VmCommands(Context context) {
         new ConvertVmCommand(),
         new ResizeVmCommand(context),
         new ExportVmCommand(context),
+        new CloneVmCommand(context),
+        new RenameVmCommand(context),
         new RemoveVmCommand(context),
         new AdoptVmCommand(context),
         new SetUpSshCommand());

@@ -187,12 +187,15 @@ record VmDeviceCommands(Context context) {
         description = "MAC address (default: generated once).")
     private @Nullable String mac;
 
+    @Option(names = "--vlan", paramLabel = "TAG", description = "VLAN tag (default: untagged).")
+    private @Nullable Integer vlan;
+
     @Override
     public Integer call() {
-      return add(
-          "networks",
-          current().requireSpec().networks(),
-          mac == null ? Map.of("bridge", bridge) : Map.of("bridge", bridge, "mac", mac));
+      Map<String, String> values = new TreeMap<>(Map.of("bridge", bridge));
+      Optional.ofNullable(mac).ifPresent(address -> values.put("mac", address));
+      Optional.ofNullable(vlan).ifPresent(tag -> values.put("vlan", tag.toString()));
+      return add("networks", current().requireSpec().networks(), values);
     }
   }
 

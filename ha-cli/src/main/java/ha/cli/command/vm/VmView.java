@@ -21,6 +21,7 @@ import ha.model.vm.MigrationProgress;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
+import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,8 @@ final class VmView {
       List<VmDevice> devices,
       List<PendingChange> pending,
       boolean applied,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<BackupHealth> backup) {
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<BackupHealth> backup,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> description) {
 
     static VmSummary of(ClusterVm vm, Session session) {
       Optional<VmDefinition> definition = vm.config().definition();
@@ -72,7 +74,8 @@ final class VmView {
           vm.record().map(VmRecord::devices).orElse(List.of()),
           vm.pending(session),
           vm.spec().equals(vm.record().map(VmRecord::spec)),
-          vm.backup());
+          vm.backup(),
+          vm.spec().flatMap(spec -> spec.value(VmSpec.DESCRIPTION)));
     }
 
     /** The disks of a typed VM share one volume, so only their own names distinguish them. */
@@ -196,6 +199,7 @@ final class VmView {
     Table table = new Table(Table.KEEP, 0);
     BiConsumer<String, String> row =
         (title, value) -> table.row(Line.of(Tone.FAINT, title), Line.of(value));
+    vm.description().ifPresent(text -> row.accept("description", text));
     row.accept("agent", vm.agent());
     vm.memoryBytes().ifPresent(bytes -> row.accept("memory", Sizes.rounded(bytes)));
     vm.cpus().ifPresent(cpus -> row.accept("CPUs", cpus.toString()));

@@ -254,6 +254,7 @@ final class JobView {
                   : ", but some changes are pending: " + String.join("; ", job.result().pending()));
       case CONVERT_VM -> name + " is now in the section 'vms' of the configuration";
       case ADOPT_VM -> name + " is now managed by the cluster";
+      case RENAME_VM -> "the VM is now named " + name;
       case REMOVE_VM -> name + " was removed";
       case CREATE_VM ->
           RestoreView.origin(name, job.plan()) + created(job.plan().vm().orElseThrow());

@@ -79,6 +79,7 @@ public final class ApplyHandler {
       requireSafe(s, request.yaml(), next);
       s.definitions().ifPresent(now -> findings.addAll(LinkChanges.needingRestart(now, next)));
       unencryptedMigration(s, next).ifPresent(findings::add);
+      findings.addAll(RiskWarnings.added(s, next));
     }
     VmEdits vms =
         read.definitions().isEmpty()
@@ -295,6 +296,11 @@ public final class ApplyHandler {
         Formats.SINGLE_FAILURES,
         next.vms().values().stream().anyMatch(VmSpec::usesLibraryOrOva),
         "an image from the library or from an OVA",
+        s);
+    requireFormat(
+        Formats.VM_CLONES,
+        next.vms().values().stream().anyMatch(VmSpec::needsFurtherController),
+        "virtio-scsi or a sixth SATA disk",
         s);
     long linkCounts =
         next.nodes().values().stream()

@@ -6,6 +6,8 @@ import ha.backup.restore.RestoreJobs;
 import ha.jobs.JobTypes;
 import ha.storage.plan.VolumeJobs;
 import ha.storage.plan.VolumeRequests;
+import ha.vm.copy.CloneJobs;
+import ha.vm.copy.RenameJobs;
 import ha.vm.drill.DrillJobs;
 import ha.vm.export.ExportJobs;
 import ha.vm.image.ImageJobs;
@@ -26,6 +28,8 @@ public final class JobFeatures {
               PatchJobs.TYPES,
               DrillJobs.TYPES,
               ExportJobs.TYPES,
+              CloneJobs.TYPES,
+              RenameJobs.TYPES,
               BackupJobs.TYPES,
               RestoreJobs.TYPES),
           List.of(SnapshotReserve::protect, VolumeRequests::warnOfSingleReplica));

@@ -87,7 +87,7 @@ final class RemovalWarnings {
     return List.copyOf(found);
   }
 
-  private static Finding warning(ApplyWarning code, String message, String fix) {
+  static Finding warning(ApplyWarning code, String message, String fix) {
     return new Finding(code, Finding.Severity.WARNING, SourcePosition.NONE, message, "", fix);
   }
 }

@@ -1,5 +1,6 @@
 package ha.daemon.runtime.hardware;
 
+import ha.model.vm.NetworkBridges;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -7,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +24,6 @@ record UplinkPorts(Set<String> names, boolean connected) {
   /** The kernel's limit for stacked interfaces. */
   private static final int MAX_DEPTH = 8;
 
-  /** Ports of Xen guests and containers. Those of QEMU are recognized by their type. */
-  private static final Pattern INTERNAL = Pattern.compile("vif\\d+\\.\\d+.*|veth.*|dummy\\d*");
-
   /** Reads an interface from {@code net}, which is {@code /sys/class/net}. */
   static UplinkPorts read(Path net, String name) {
     return read(net, name, 0);
@@ -35,10 +32,8 @@ record UplinkPorts(Set<String> names, boolean connected) {
   private static UplinkPorts read(Path net, String name, int depth) {
     Path directory = net.resolve(name);
     List<String> files = list(directory);
-    if (files.isEmpty()
-        || depth > MAX_DEPTH
-        || files.contains("tun_flags")
-        || INTERNAL.matcher(name).matches()
+    if (depth > MAX_DEPTH
+        || NetworkBridges.isInternalPort(name, files)
         || text(directory.resolve("device/nodename")).startsWith("backend/")) {
       return NONE;
     }

@@ -55,6 +55,7 @@ final class ResyncWaitTest {
 
   private final VirtualTasks daemon = new VirtualTasks();
   private final List<ResourceId> moved = new ArrayList<>();
+  private List<String> roles = List.of("Primary", "Secondary");
   private long outOfSync = 1_000_000;
   private List<PlanSummary.Downtime> downtime =
       List.of(new PlanSummary.Downtime(WEB, Duration.ZERO));
@@ -79,6 +80,15 @@ final class ResyncWaitTest {
     downtime = List.of();
     assertThat(wait.continues()).isFalse();
     assertThat(wait.awaitedVms()).isEmpty();
+  }
+
+  @Test
+  void aSecondaryWaitsForThePrimaryThatReadsFromIt() throws InterruptedException {
+    roles = roles.reversed();
+    downtime = List.of();
+    publish();
+
+    assertThat(wait.continues()).isTrue();
   }
 
   @Test
@@ -127,8 +137,8 @@ final class ResyncWaitTest {
             ALICE,
             "drbd-web-disk",
             Optional.of(
-                "resource=web-disk role=Primary disk=UpToDate"
-                    + " peer=bob,Connected,Secondary,Inconsistent"),
+                "resource=web-disk role=%s disk=UpToDate peer=bob,Connected,%s,Inconsistent"
+                    .formatted(roles.getFirst(), roles.getLast())),
             "agent"));
     ClusterRecord record = ClusterRecord.EMPTY;
     for (LedgerEntry entry : entries) {

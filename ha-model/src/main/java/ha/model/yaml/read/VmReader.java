@@ -20,6 +20,7 @@ import ha.model.vm.VmSpec;
 import ha.model.yaml.syntax.FindingCode;
 import ha.model.yaml.syntax.Yaml;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class VmReader {
   private static final Keys VALUES =
       VmKeyGroup.SETTINGS
           .keys()
+          .and(VmKeyGroup.NOTES.keys())
           .and(VmKeyGroup.RESTART.keys())
           .and(VmKeyGroup.SNAPSHOTS.keys())
           .and(VmKeyGroup.REPAIR.keys())
@@ -125,8 +127,12 @@ final class VmReader {
     }
     disks.forEach((name, disk) -> checkDisk(spec, name, disk));
     VmSizes.problem(spec.memoryBytes(), spec.cpus())
-        .ifPresent(
-            _ -> vm.wrong(VmSpec.MEMORY, "at least 64M, in whole MiB", "use a value such as 4G"));
+        .ifPresent(_ ->
+            vm.wrong(
+                VmSpec.MEMORY,
+                "at least 64M, in whole MiB",
+                "write G or M, as in 4G; GB and MB are powers of ten"));
+    checkBootOrder(spec);
     if (spec.secureBoot() && !spec.isUefi()) {
       vm.refuse(
           FindingCode.CONFIG_MISSING_KEY,
@@ -142,12 +148,27 @@ final class VmReader {
       vm.refuse(
           FindingCode.CONFIG_INVALID_VALUE,
           VmSpec.RAW,
-          "'raw' contains a password, which every viewer of the configuration could read",
+          "'raw' contains a password, which every operator could read in the configuration",
           "",
-          "remove the password");
+          "remove the password together with its network listener; the web console shows the"
+              + " screen");
     }
     vm.mapping("with").ifPresent(this::checkParameters);
     return spec;
+  }
+
+  private void checkBootOrder(VmSpec spec) {
+    List<String> devices =
+        Stream.of(spec.disks(), spec.networks(), List.of(VmSpec.CDROM))
+            .flatMap(List::stream)
+            .toList();
+    if (!spec.list(VmSpec.BOOT).stream()
+        .allMatch(name -> Collections.frequency(devices, name) == 1)) {
+      vm.wrong(
+          VmSpec.BOOT,
+          "names that each belong to one device of the VM",
+          "choose from " + String.join(", ", devices));
+    }
   }
 
   private void checkParameters(Yaml.Mapping with) {

@@ -1,4 +1,4 @@
-package ha.backup.restore;
+package ha.vm.copy;
 
 import ha.storage.host.DiskFile;
 import ha.storage.host.StorageHost;
@@ -19,13 +19,13 @@ import java.util.function.LongConsumer;
  *
  * @param check runs after each flush, and fails if a replica has missed the writes
  */
-record NewDiskWriter(StorageHost host, String device, StorageTask check) {
+public record NewDiskWriter(StorageHost host, String device, StorageTask check) {
   private static final int BUFFER_BYTES = 1 << 20;
 
   /** One window is flushed while the next one is written, which limits the dirty pages. */
   private static final long WINDOW_BYTES = 64 << 20;
 
-  void write(InputStream image, long bytes, LongConsumer progress)
+  public void write(InputStream image, long bytes, LongConsumer progress)
       throws IOException, InterruptedException {
     long size =
         Long.parseLong(new StorageTools(host).query("blockdev", "--getsize64", device).strip());

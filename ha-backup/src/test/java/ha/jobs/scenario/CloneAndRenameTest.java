@@ -1,0 +1,123 @@
+package ha.jobs.scenario;
+
+import static ha.jobs.scenario.RestoreCluster.WEB;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.api.Refusal;
+import ha.api.job.VolumeRequest;
+import ha.jobs.LeaderStep;
+import ha.model.ResourceId;
+import ha.model.backup.BackupSubject;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobState;
+import ha.model.job.JobStep;
+import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class CloneAndRenameTest {
+  private static final ResourceId SHOP = new ResourceId("shop");
+
+  private final RestoreCluster cluster =
+      new RestoreCluster(
+          TestLeader.YAML
+              + """
+              vms:
+                web:
+                  firmware: uefi
+                  tpm: true
+                  disks: {root: {size: 1G}, web: {size: 2G}}
+                  networks: {lan: {bridge: br0}}
+                  cloud-init: {address: 10.0.0.5/24, user: web}
+              backup: {repository: /mnt/nas/backup, exclude: [web]}
+              """);
+
+  @BeforeEach
+  void createTheOriginal() throws Refusal {
+    cluster.leader.newestFormat = true;
+    cluster.create(WEB);
+  }
+
+  @Test
+  void aCloneHasItsOwnIdentityAndOnlyReadsTheOriginal() throws Refusal {
+    ManagedVolume original = cluster.volume(WEB);
+    cluster.submit(copy(Map.of("cloud-init.address", "10.0.0.6/24"), Optional.empty()));
+    JobPlan plan = cluster.finish().plan();
+
+    VmRecord copy = cluster.vm(SHOP);
+    assertThat(plan.vm().orElseThrow().start()).isTrue();
+    assertThat(copy.uuid()).isNotEqualTo(cluster.vm(WEB).uuid());
+    assertThat(copy.devices())
+        .hasSameSizeAs(cluster.vm(WEB).devices())
+        .doesNotContainAnyElementsOf(cluster.vm(WEB).devices());
+    assertThat(cluster.volume(SHOP).disks())
+        .map(ManagedVolume::bytes)
+        .isEqualTo(original.disks().stream().map(ManagedVolume::bytes).toList());
+    assertThat(cluster.volume(SHOP).seed().orElseThrow().files().toString())
+        .contains(copy.uuid(), "shop", "10.0.0.6");
+    assertThat(cluster.volume(WEB)).isEqualTo(original);
+    assertThat(
+            Stream.concat(plan.steps().stream(), plan.rollback().stream())
+                .filter(step -> step.volume().equals(original.name()))
+                .map(JobStep::action))
+        .containsOnly(
+            JobAction.FREEZE_GUEST,
+            JobAction.CREATE_SNAPSHOT,
+            JobAction.THAW_GUEST,
+            JobAction.CANCEL_FREEZE,
+            JobAction.DELETE_SNAPSHOT);
+  }
+
+  @Test
+  void aCloneDoesNotStartWithTheAddressOfTheOriginal() throws Refusal {
+    assertThatThrownBy(() -> cluster.submit(copy(Map.of(), Optional.of(true))))
+        .hasMessageContaining("IP address of web");
+    cluster.submit(copy(Map.of(), Optional.empty()));
+    assertThat(cluster.finish().plan().vm().orElseThrow().start()).isFalse();
+
+    cluster.submit(
+        VolumeRequest.ChangeVm.of(SHOP, Map.of("cloud-init.address", "10.0.0.7/24"), List.of()));
+    assertThat(cluster.finish().plan().steps())
+        .map(JobStep::action)
+        .containsSequence(JobAction.RECORD_VM, JobAction.UPDATE_SEED);
+    assertThat(cluster.volume(SHOP).seed().orElseThrow().files().toString()).contains("10.0.0.7");
+  }
+
+  @Test
+  void aRenamedVmKeepsItsDevicesAndBackups() throws Refusal {
+    VmRecord old = cluster.vm(WEB);
+    cluster.submit(new VolumeRequest.TrackBackups());
+    var rename = new VolumeRequest.RenameVm(WEB, SHOP);
+    assertThatThrownBy(() -> cluster.submit(rename)).hasMessageContaining("only a stopped VM");
+    cluster.stop(WEB);
+    cluster.submit(rename);
+
+    assertThat(cluster.finish().state()).isEqualTo(JobState.DONE);
+    assertThat(cluster.leader.record.vms())
+        .containsExactly(
+            old.withName(SHOP).with(old.spec().with("volume", "web-disk"), old.devices()));
+    assertThat(cluster.leader.yaml()).contains("exclude: [shop]");
+    assertThat(cluster.leader.record.override(LeaderStep.stopOf(SHOP).key())).isPresent();
+
+    cluster.submit(
+        new VolumeRequest.TestRestore(
+            BackupSubject.of(old), RestoreCluster.ID, Optional.empty(), Optional.of(false)));
+    cluster.finish();
+    assertThat(cluster.leader.record.backups())
+        .filteredOn(status -> status.test().isPresent())
+        .map(status -> status.subject().name())
+        .containsExactly("shop");
+  }
+
+  private static VolumeRequest copy(Map<String, String> settings, Optional<Boolean> start) {
+    return new VolumeRequest.CloneVm(WEB, SHOP, Optional.empty(), new TreeMap<>(settings), start);
+  }
+}

@@ -1,0 +1,19 @@
+package ha.model.job;
+
+import ha.model.volume.SnapshotSpec;
+import ha.model.volume.VolumeSnapshot;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A job that creates a VM from a snapshot of another one. It needs format 9.
+ *
+ * @param disks those of an existing snapshot; empty if the job takes the snapshot
+ */
+public record CloneDetail(
+    String title, Optional<SnapshotSpec> snapshot, List<VolumeSnapshot.SnapshotDisk> disks)
+    implements JobDetail {
+  public CloneDetail {
+    disks = List.copyOf(disks);
+  }
+}

@@ -1,0 +1,7 @@
+package ha.model.vm;
+
+/** The values of the key {@code firmware}. */
+public enum BootFirmware {
+  BIOS,
+  UEFI
+}
