@@ -44,7 +44,7 @@ record DrillClient(NodeStep run) {
       throws IOException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
-        return host().as(run.job().author()).ask(endpoint, request);
+        return host().as(author()).ask(endpoint, request);
       } catch (Refusal e) {
         boolean repeatable =
             e.error().is(RequestError.CLUSTER_STATE_CHANGED)
@@ -83,5 +83,10 @@ record DrillClient(NodeStep run) {
 
   String reason() {
     return run.job().label();
+  }
+
+  /** The leader accepts a request only from a user of the node that forwards it. */
+  private String author() {
+    return run.job().author().replaceFirst("[^@]*$", run.self().value());
   }
 }

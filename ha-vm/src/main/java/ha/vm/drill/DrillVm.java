@@ -74,6 +74,12 @@ record DrillVm(DrillClient cluster, DrillDetail drill) {
     ResourceId volume = new ResourceId(VmSpec.defaultVolume(drill.vm().value()));
     StorageTools.await(() -> {
       ClusterRecord record = cluster.record();
+      if (record.job(cluster.run().job().id()).stream()
+          .flatMap(job -> job.failures().stream())
+          .anyMatch(failure -> failure.action() == JobAction.DRILL_CLEAN_UP)) {
+        throw new IOException(
+            "to finish the cleanup, run: hactl vm remove " + drill.vm() + " --delete-disks");
+      }
       List<NodeName> online =
           drill.nodes().stream()
               .filter(node -> record.node(node).standing() == Standing.MEMBER)
