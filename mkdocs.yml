@@ -80,8 +80,8 @@ nav:
           - docs/guides/operations/power-failure.md
           - docs/guides/operations/nodes.md
           - docs/guides/operations/upgrade.md
-      - docs/guides/operations/distribution-upgrade.md
-      - docs/guides/operations/drill.md
+          - docs/guides/operations/distribution-upgrade.md
+          - docs/guides/operations/drill.md
           - docs/guides/operations/backup.md
           - docs/guides/operations/access.md
           - docs/guides/operations/tokens.md

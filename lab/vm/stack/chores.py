@@ -22,11 +22,13 @@ LONG_JOB = 2700
 OFFER_UPDATE = r"""set -e
 mkdir -p /srv/updates/source/DEBIAN; cd /srv/updates
 for version in 1 2; do
-  printf 'Package: lab-update\nVersion: %s\nArchitecture: all\nMaintainer: lab\nDescription: test\n' $version >source/DEBIAN/control
+  printf 'Package: lab-update\nVersion: %s\nArchitecture: all\nMaintainer: lab\nDescription: test\n' $version \
+    >source/DEBIAN/control
   dpkg-deb --build source $version.deb
 done
 dpkg --install 1.deb
-{ cat source/DEBIAN/control; echo "Filename: ./2.deb"; echo "Size: $(stat -c %s 2.deb)"; echo "SHA256: $(sha256sum <2.deb | cut -c-64)"; } >Packages
+{ cat source/DEBIAN/control; echo "Filename: ./2.deb"; echo "Size: $(stat -c %s 2.deb)"
+  echo "SHA256: $(sha256sum <2.deb | cut -c-64)"; } >Packages
 rm -f /etc/apt/sources.list.d/*; echo 'deb [trusted=yes] file:/srv/updates ./' >/etc/apt/sources.list
 """
 
@@ -107,9 +109,11 @@ def replace_bob(run: Run, name: str, keep_data: bool) -> None:
 
     def set_up(node: StockMachine) -> None:
         if node is lab.alice:
-            run.say(node.must(f"{command} >setup.log 2>&1; code=$?; touch setup.ended; cat setup.log; exit $code", LONG_JOB))
+            script = f"{command} >setup.log 2>&1; code=$?; touch setup.ended; cat setup.log; exit $code"
+            run.say(node.must(script, LONG_JOB))
             return
-        join = lab.alice.must("until grep -s '^ *hactl join' setup.log; do [ ! -e setup.ended ] || exit 1; sleep 2; done", PATIENCE)
+        script = "until grep -s '^ *hactl join' setup.log; do [ ! -e setup.ended ] || exit 1; sleep 2; done"
+        join = lab.alice.must(script, PATIENCE)
         lab.wait("the old server is off", lambda: not node.pid(), PATIENCE)
         reinstall(run, node, name, keep_data)
         node.must(f"{join.strip()} --answers answers.yaml 2>&1", PATIENCE)
@@ -142,7 +146,8 @@ def export(run: Run) -> None:
     lab.alice.must("virsh create /srv/export/mail.xml 2>&1", PATIENCE)
     lab.wait("the exported guest writes", lambda: records.latest("mail").boot != last.boot, PATIENCE)
     lab.alice.must("virsh destroy mail", PATIENCE)
-    run.say(f"the export has all records: {records.check_disks(lab.alice, {'mail': '/srv/export/mail.root.raw'}, RECORDS_OFFSET)}")
+    counts = records.check_disks(lab.alice, {"mail": "/srv/export/mail.root.raw"}, RECORDS_OFFSET)
+    run.say(f"the export has all records: {counts}")
 
 
 def require_failure(run: Run, options: str, cause: str) -> None:

@@ -24,7 +24,8 @@ def vlan(run: Run) -> None:
     lab = run.lab
     two_vms(run)
     subprocess.run(["qemu-img", "convert", "-O", "vhdx", IMAGES / "tiny-build.qcow2", SHARE / "build.vhdx"], check=True)
-    hactl(run, lab.alice, f"vm create build --image /mnt/build.vhdx {GUESTS['tiny']} {PLATFORM} --set networks.lan.vlan=20 --set boot=cdrom")
+    settings = "--set networks.lan.vlan=20 --set boot=cdrom"
+    hactl(run, lab.alice, f"vm create build --image /mnt/build.vhdx {GUESTS['tiny']} {PLATFORM} {settings}")
     for host, client in ((lab.alice, lab.bob), (lab.bob, lab.alice)):
         hactl(run, lab.alice, f"migrate build --to {host.must('hostname').strip()} --yes --timeout 10min")
         client.must(f"until ({PING}); do sleep 2; done", PATIENCE)
@@ -39,11 +40,14 @@ def clone_and_rename(run: Run) -> None:
     before = records.told("web")
     hactl(run, lab.alice, "vm clone web copy --no-start")
     for node in lab.each():
-        disk = node.must(f"dd if={backing_device('copy')} bs=1M skip={RECORDS_OFFSET >> 20} count=16 iflag=direct status=none | tr -d '\\0'", PATIENCE)
+        read = f"dd if={backing_device('copy')} bs=1M skip={RECORDS_OFFSET >> 20} count=16 iflag=direct status=none"
+        disk = node.must(read + " | tr -d '\\0'", PATIENCE)
         if wrong := records.violations("web", before, disk):
             raise LabError(f"the clone on {node.name} differs: {wrong}")
-    for command in ("vm backup run copy", "vm rename copy shop", "vm set shop cloud-init.address=10.0.0.60/24", "vm restore shop --in-place --confirm shop"):
-        hactl(run, lab.alice, command)
+    hactl(run, lab.alice, "vm backup run copy")
+    hactl(run, lab.alice, "vm rename copy shop")
+    hactl(run, lab.alice, "vm set shop cloud-init.address=10.0.0.60/24")
+    hactl(run, lab.alice, "vm restore shop --in-place --confirm shop")
     lab.together(lambda node: node.must("grep -q 10.0.0.60 /var/lib/libvirt/images/copy-seed-*.iso"))
     hactl(run, lab.alice, "vm remove shop --delete-disks --confirm shop")
     if records.latest("web").boot != before[-1].boot or not writes("web"):

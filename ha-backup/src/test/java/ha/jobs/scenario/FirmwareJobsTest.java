@@ -85,7 +85,7 @@ final class FirmwareJobsTest {
   void aChangedSettingKeepsTheFormerState() throws Refusal {
     cluster.create(WEB);
     assertThat(set("secure-boot", "false").warnings())
-        .anyMatch(text -> text.contains("no boot entries"));
+        .anyMatch(text -> text.contains("EFI system partition"));
     set("tpm", "false");
     set("disks.data.size", "1G");
     assertThat(attached(cluster.vm(WEB))).containsExactly("root 0", "uefi.vars 3", "data 4");

@@ -160,7 +160,7 @@ final class TypedVmJobsTest {
     "color, red, not a setting",
     "disks.data.size, 1G, cannot shrink",
     "disks.data.image, /x.raw, has no effect",
-    "cloud-init.user, me, has no effect",
+    "storage.link, 0, has no effect",
     "networks.dmz.bridge, br9, does not exist",
     "hypervisor, qemu, cannot change"
   })

@@ -40,11 +40,11 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               Pattern.compile(".*/(Cib|Pacemaker)\\w*\\.java"),
               Pattern.compile("lab/make-cib|lab/(peer|vm/stack)/pacemaker\\.py"),
               // Files that use the word of ip(8) for the bridge of an interface.
-              Pattern.compile("lab/(nslab/network|vm/stack/wire_bridges)\\.py"),
+              Pattern.compile("lab/(nslab/network|vm/stack/(wire_bridges|vm_copies))\\.py"),
               Pattern.compile("lab/vm/xen-scripts/vif-bridge"),
-              Pattern.compile(".*/FenceSuccessor\\.java"),
+              Pattern.compile(".*/(FenceSuccessor|VlanBridge)\\.java"),
               // The name of a mount propagation type in unshare(1).
-              Pattern.compile("ha-backup/.*/RestoreRunner\\.java"),
+              Pattern.compile(".*/(RestoreRunner|ImageSandbox)\\.java"),
               // The names of the bonding driver's files in sysfs.
               Pattern.compile("ha-agents/.*/(KernelSensors|HostSensorsTest)\\.java"),
               // Writes CIBs and reads Pacemaker's answers.

@@ -176,7 +176,9 @@ public final class InitCommand implements Callable<Integer> {
     }
     SetupCheck check = new SetupCheck(context, questions);
     if (replacement.renames(joined.get())) {
-      dialogue.say("If this command ends early, remove any 'votes: 0' with hactl config edit, and run: hactl volume replicate");
+      dialogue.say(
+          "If this command ends early, remove any 'votes: 0' with hactl config edit, and run: hactl"
+              + " volume replicate");
     }
     check.awaitWhole();
     if (wasAlone || replacement.renames(joined.get())) {

@@ -11,6 +11,7 @@ import ha.api.DoctorFinding.Grade;
 import ha.host.domain.TypedVms;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.definition.Definitions;
 import ha.model.message.Code;
 import ha.model.message.Fix;
 import java.time.Duration;
@@ -56,15 +57,7 @@ public record DoctorReport(
       List<Code> ignore) {
     List<DoctorFinding> all = new ArrayList<>(ClusterDiagnosis.of(facts));
     sizes.map(SizeDiagnosis::findings).ifPresent(all::addAll);
-    sizes.stream()
-        .map(known ->
-            new TypedVms(known.managed().vms(), known.managed().volumes())
-                .resolve(known.definitions()))
-        .flatMap(resolved -> OpenListeners.warnings(ConfiguredVm.all(resolved)).stream())
-        .forEach(text ->
-            all.add(
-                DoctorFinding.warning(
-                    DoctorCode.VM_OPEN_TO_NETWORK, text, Fix.advice(OpenListeners.FIX))));
+    sizes.map(DoctorReport::openVms).ifPresent(all::addAll);
     sizes
         .flatMap(known ->
             MachineTypes.aging(
@@ -153,5 +146,15 @@ public record DoctorReport(
     }
     List<Code> codes = findings.stream().map(DoctorFinding::code).distinct().toList();
     return String.join(", ", counts) + " (" + Phrases.few(codes, MAX_CODES_IN_SUMMARY, ", ") + ")";
+  }
+
+  private static List<DoctorFinding> openVms(SizeDiagnosis known) {
+    Definitions resolved =
+        new TypedVms(known.managed().vms(), known.managed().volumes()).resolve(known.definitions());
+    return OpenListeners.warnings(ConfiguredVm.all(resolved)).stream()
+        .map(text ->
+            DoctorFinding.warning(
+                DoctorCode.VM_OPEN_TO_NETWORK, text, Fix.advice(OpenListeners.FIX)))
+        .toList();
   }
 }

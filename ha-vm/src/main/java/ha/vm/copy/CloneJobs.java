@@ -144,17 +144,7 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
       throws Refusal, InvalidVmException {
     ResourceId name = request.name();
     VmRecord old = source.detail().snapshot().flatMap(SnapshotSpec::vm).orElseThrow();
-    List<String> groups =
-        source.volume().replicas().stream()
-            .map(ManagedVolume.Backing::volumeGroup)
-            .distinct()
-            .toList();
-    var target =
-        new VolumeRequest.StorageTarget(
-            source.volume().isSingle() ? List.of() : source.volume().nodes(),
-            Optional.of(groups.getFirst()).filter(_ -> groups.size() == 1),
-            new TreeMap<>(),
-            old.spec().value("storage.link").map(Integer::valueOf));
+    VolumeRequest.StorageTarget target = beside(source.volume(), old);
     List<NodeName> nodes = preflight.pair(target);
     new VmHosts(preflight, nodes, Optional.of(old.hypervisor())).requireFreeName(name);
     List<DiskChanges.NewDisk> sizes =
@@ -202,6 +192,16 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
             JobKind.CREATE_VM,
             Stream.concat(disks.volumes().stream(), Stream.of(source.volume())).toList())
         .with(source.detail());
+  }
+
+  private static VolumeRequest.StorageTarget beside(ManagedVolume volume, VmRecord old) {
+    List<String> groups =
+        volume.replicas().stream().map(ManagedVolume.Backing::volumeGroup).distinct().toList();
+    return new VolumeRequest.StorageTarget(
+        volume.isSingle() ? List.of() : volume.nodes(),
+        Optional.of(groups.getFirst()).filter(_ -> groups.size() == 1),
+        new TreeMap<>(),
+        old.spec().value("storage.link").map(Integer::valueOf));
   }
 
   private static List<DiskChanges.NewDisk> sizes(

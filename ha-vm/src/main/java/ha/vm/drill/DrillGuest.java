@@ -54,8 +54,8 @@ record DrillGuest(String id) {
 
   String networkXml(String bridge) {
     return ("<devices><interface type='bridge'><source bridge='%s'/><mac address='%s'/><model"
-                + " type='rtl8139'/><rom enabled='no'/><address type='pci' domain='0x0000'"
-                + " bus='0x00' slot='0x10' function='0x0'/></interface></devices>")
+            + " type='rtl8139'/><rom enabled='no'/><address type='pci' domain='0x0000'"
+            + " bus='0x00' slot='0x10' function='0x0'/></interface></devices>")
         .formatted(bridge, HexFormat.ofDelimiter(":").formatHex(mac()));
   }
 

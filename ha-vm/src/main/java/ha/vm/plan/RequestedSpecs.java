@@ -79,14 +79,7 @@ public final class RequestedSpecs {
     put.accept("cloud-init.address", guest.address());
     put.accept("cloud-init.gateway", guest.gateway());
     put.accept("cloud-init.dns", lines(guest.nameServers()));
-    for (String key : request.settings().keySet()) {
-      if (group(key).effect() == VmKeyGroup.ChangeEffect.CREATION
-          && !isFurtherImage(request, key)) {
-        throw Refusal.invalid(
-            "'" + key + "' cannot be given with --set",
-            "use its own option, or describe the VM in a file for hactl apply");
-      }
-    }
+    refuseCreationKeys(request);
     VmSpec spec =
         new VmSpec(
             former.map(VmSpec::disks).orElse(List.of(InlineVms.DISK)),
@@ -120,6 +113,17 @@ public final class RequestedSpecs {
       settings.putIfAbsent(VmSpec.TPM, "true");
     }
     return settings;
+  }
+
+  private static void refuseCreationKeys(CreateVm request) throws Refusal {
+    for (String key : request.settings().keySet()) {
+      if (group(key).effect() == VmKeyGroup.ChangeEffect.CREATION
+          && !isFurtherImage(request, key)) {
+        throw Refusal.invalid(
+            "'" + key + "' cannot be given with --set",
+            "use its own option, or describe the VM in a file for hactl apply");
+      }
+    }
   }
 
   private static boolean isFurtherImage(CreateVm request, String key) throws Refusal {

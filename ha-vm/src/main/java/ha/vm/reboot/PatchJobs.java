@@ -56,7 +56,8 @@ public record PatchJobs(JobDraft draft) {
       job.add(steps(node, request.mode()));
     }
     if (request.mode() != PatchMode.RETIRE) {
-      job.byLeader(JobAction.RETURN_VMS, JobAction.WAIT_FOR_MIGRATIONS, JobAction.WAIT_UNTIL_RETURNED);
+      job.byLeader(
+          JobAction.RETURN_VMS, JobAction.WAIT_FOR_MIGRATIONS, JobAction.WAIT_UNTIL_RETURNED);
     }
     return job.plan(JobKind.PATCH, List.of())
         .with(new PatchDetail(nodes, request.mode(), redundancy.placement()));
@@ -82,12 +83,14 @@ public record PatchJobs(JobDraft draft) {
     List<NodeName> server = List.of(node);
     steps
         .on(server, JobAction.NOTE_BOOT)
-        .byLeader(JobAction.DRAIN_NODE, JobAction.WAIT_FOR_MIGRATIONS, JobAction.WAIT_UNTIL_DRAINED);
+        .byLeader(
+            JobAction.DRAIN_NODE, JobAction.WAIT_FOR_MIGRATIONS, JobAction.WAIT_UNTIL_DRAINED);
     if (mode == PatchMode.UPDATE) {
       // The cluster can change during the updates.
       steps
           .on(server, JobAction.INSTALL_UPDATES)
-          .byLeader(JobAction.DRAIN_NODE, JobAction.WAIT_FOR_MIGRATIONS, JobAction.WAIT_UNTIL_DRAINED);
+          .byLeader(
+              JobAction.DRAIN_NODE, JobAction.WAIT_FOR_MIGRATIONS, JobAction.WAIT_UNTIL_DRAINED);
     }
     if (mode == PatchMode.RETIRE) {
       steps.on(server, JobAction.RETIRE_NODE);

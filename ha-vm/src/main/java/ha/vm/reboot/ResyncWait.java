@@ -69,7 +69,8 @@ public final class ResyncWait {
   }
 
   /**
-   * The volumes in use that are current only here, and that another server is going to have soon. Thread-safe.
+   * The volumes in use that are current only here, and that another server is going to have soon.
+   * Thread-safe.
    */
   public List<ResourceId> laggingVolumes() {
     CoreSnapshot state = tasks.latest();

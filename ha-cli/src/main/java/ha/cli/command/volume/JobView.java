@@ -294,10 +294,10 @@ final class JobView {
   }
 
   private static String exported(ExportDetail export) {
-    return "%s was exported with its name and MAC addresses. On a host outside the cluster, start it with: %s create %s"
+    return "%s was exported with its name and MAC addresses. On a host outside the cluster, start it with: %s %s"
         .formatted(
             export.vm().name(),
-            export.vm().hypervisor() == HypervisorType.XEN ? "xl" : "virsh",
+            export.vm().hypervisor() == HypervisorType.XEN ? "xl create" : "virsh create",
             Shell.word(Path.of(export.directory(), export.definitionFile()).toString()));
   }
 

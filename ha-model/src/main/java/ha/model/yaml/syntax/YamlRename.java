@@ -15,7 +15,8 @@ public record YamlRename(Map<String, String> names, Set<String> unrelated) {
   private record RenamedToken(SourcePosition position, String word) {}
 
   public String in(YamlEdit edit) {
-    String[] lines = edit.text().split("\n", -1);
+    String yaml = edit.text();
+    String[] lines = yaml.split("\n", -1);
     // From the right, so that the other columns stay valid.
     tokens(edit.root(), false)
         .filter(token -> names.containsKey(token.word()))
