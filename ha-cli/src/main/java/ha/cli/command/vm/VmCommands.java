@@ -74,7 +74,7 @@ public record VmCommands(Context context) {
       name = "setup-ssh",
       description = {
         "Set up SSH between the two nodes of a VM, which live migration needs.",
-        "Use it after adopting a VM or replacing a server. hactl vm create does it automatically."
+        "Use it after adopting a VM. hactl vm create does it automatically."
       })
   final class SetUpSshCommand implements Callable<Integer> {
     @Mixin private final JobOptions options = new JobOptions();
