@@ -101,7 +101,8 @@ record VmDetailsBuilder(
         .map(key ->
             new SettingDetails(
                 key.name(),
-                Optional.ofNullable(spec.values().get(key.name())),
+                Optional.ofNullable(spec.values().get(key.name()))
+                    .map(text -> text.replace('\n', ' ')),
                 key.standard(),
                 choices(key),
                 key.meaning()))
