@@ -36,9 +36,9 @@ public final class RequestFields {
       optional.ifPresent(value -> used.putAll(usedBy(value)));
     } else if (request instanceof Collection<?> elements) {
       elements.forEach(value -> used.putAll(usedBy(value)));
-    } else if (request instanceof Record) {
+    } else if (request instanceof Record fields) {
       for (RecordComponent field : request.getClass().getRecordComponents()) {
-        Object value = ApiJson.get(field.getAccessor(), (Record) request);
+        Object value = ApiJson.get(field.getAccessor(), fields);
         if (value != null
             && !List.of(false, Optional.empty(), Optional.of(false), List.of(), Map.of())
                 .contains(value)) {

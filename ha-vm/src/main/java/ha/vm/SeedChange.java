@@ -5,17 +5,11 @@ import static ha.vm.CloudInitFiles.META_DATA;
 import static ha.vm.CloudInitFiles.NETWORK_CONFIG;
 import static ha.vm.CloudInitFiles.USER_DATA;
 
-import ha.api.Refusal;
-import ha.api.VmErrors;
-import ha.jobs.JobDraft;
-import ha.model.Formats;
 import ha.model.json.Json;
 import ha.model.vm.CloudInitSeed;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
-import ha.model.volume.ManagedVolume;
-import ha.vm.plan.VmOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,27 +106,5 @@ public record SeedChange(CloudInitSeed seed, VmRecord old, VmRecord next) {
     Map<String, Object> copy = new TreeMap<>();
     ((Map<?, ?>) json).forEach((key, value) -> copy.put(key.toString(), value));
     return copy;
-  }
-
-  /** The new seed for a job that changes the record of the VM on this volume. */
-  public static Optional<CloudInitSeed> plan(
-      JobDraft draft, ManagedVolume volume, VmRecord old, VmRecord next) throws Refusal {
-    Optional<CloudInitSeed> changed;
-    try {
-      changed =
-          volume.seed().isEmpty()
-              ? Optional.empty()
-              : new SeedChange(volume.seed().get(), old, next).result();
-    } catch (InvalidVmException e) {
-      throw new Refusal(VmErrors.invalidChange(next.name(), e.getMessage()));
-    }
-    if (changed.isPresent() && !draft.context().supports(Formats.VM_CLONES)) {
-      draft.warnings.add(
-          "The guest's cloud-init does not learn of this change, because not all nodes are"
-              + " upgraded.");
-      return Optional.empty();
-    }
-    VmOptions.requireStorable(List.of(volume.withSeed(changed)));
-    return changed;
   }
 }

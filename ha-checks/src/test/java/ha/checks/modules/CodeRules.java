@@ -49,6 +49,8 @@ final class CodeRules {
     "ha.fencing.watchdog..",
     "ha.storage.host..",
     "ha.backup.restic..",
+    "ha.vm.drill..",
+    "ha.vm.reboot..",
     "ha.vm.host..",
     "ha.vm.image..",
     "ha.e2e.."

@@ -2,7 +2,6 @@ package ha.storage.host;
 
 import ha.model.volume.ManagedVolume;
 import ha.storage.job.VolumeResources;
-import ha.storage.plan.ReplicationLinks;
 import java.io.IOException;
 import java.util.regex.Pattern;
 

@@ -4,7 +4,6 @@ import ha.agents.drbd.ManagedDrbdFile;
 import ha.host.drbd.DrbdAction;
 import ha.host.drbd.DrbdDriver;
 import ha.model.volume.ManagedVolume;
-import ha.storage.plan.ReplicationLinks;
 import java.io.IOException;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

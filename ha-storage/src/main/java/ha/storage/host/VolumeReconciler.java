@@ -22,7 +22,6 @@ import ha.model.vm.VmOperation;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.storage.job.VolumeResources;
-import ha.storage.plan.ReplicationLinks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

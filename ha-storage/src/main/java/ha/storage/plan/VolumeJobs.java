@@ -15,6 +15,7 @@ import ha.api.job.VolumeRequest.ReplaceDisk;
 import ha.api.job.VolumeRequest.ScheduleVerify;
 import ha.api.job.VolumeRequest.VerifyVolume;
 import ha.jobs.JobContext;
+import ha.jobs.JobDraft;
 import ha.jobs.JobPriority;
 import ha.jobs.JobSchedule;
 import ha.jobs.JobType;
@@ -30,6 +31,7 @@ import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.storage.host.FioBenchmark;
 import ha.storage.host.ReplicaSteps;
+import ha.storage.host.ReplicationLinks;
 import ha.storage.job.VolumeLeaderSteps;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +77,7 @@ public final class VolumeJobs {
           JobType.withoutJob(
                   VolumeRequest.ChangeReplicaAddress.class,
                   draft -> draft,
-                  ReplicationLinks::record)
+                  VolumeJobs::recordAddress)
               .since(
                   Formats.SERVER_MAINTENANCE,
                   ApiError.upgradeRequired("a volume cannot follow its link"))
@@ -155,5 +157,17 @@ public final class VolumeJobs {
                 "scheduled verification",
                 "scheduled verification of " + name))
         .toList();
+  }
+
+  private static void recordAddress(JobDraft draft, VolumeRequest.ChangeReplicaAddress change)
+      throws Refusal {
+    ManagedVolume volume = new KnownVolumes(new Preflight(draft)).idle(change.name());
+    var links = new ReplicationLinks(draft.context().definitions(), draft.context().record());
+    if (volume
+        .on(change.node())
+        .flatMap(replica -> links.newAddress(volume, replica))
+        .equals(Optional.of(change.address()))) {
+      draft.record(volume.withReplicasOn(change.node(), old -> old.withAddress(change.address())));
+    }
   }
 }

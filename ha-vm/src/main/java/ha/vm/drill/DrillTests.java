@@ -196,8 +196,9 @@ final class DrillTests {
         .daemon()
         .name("drill-crash")
         .start(() -> {
-          for (Optional<Job> job;
-              (job = current().filter(one -> one.position() <= next)).isPresent(); ) {
+          for (Optional<Job> job = current();
+              job.filter(one -> one.position() <= next).isPresent();
+              job = current()) {
             if (job.get().position() == next && job.get().percent().isPresent()) {
               // The other server must first learn that its progress is recorded.
               LockSupport.parkNanos(Duration.ofSeconds(2).toNanos());

@@ -39,7 +39,9 @@ final class RecordListener implements AutoCloseable {
 
   private static void receive(PacketSocket socket, DrillGuest guest, RecordAudit audit) {
     try {
-      for (Optional<byte[]> packet; (packet = socket.receive()).isPresent(); ) {
+      for (Optional<byte[]> packet = socket.receive();
+          packet.isPresent();
+          packet = socket.receive()) {
         guest.read(packet.get()).ifPresent(record -> audit.accept(record, MonoClock.SYSTEM.now()));
       }
     } catch (IOException e) {

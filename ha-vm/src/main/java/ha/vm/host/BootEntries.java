@@ -40,12 +40,13 @@ final class BootEntries {
       }
     }
     store.position(at);
-    ByteBuffer order = buffer(2 * loaders.size());
+    byte[] numbers = new byte[2 * loaders.size()];
+    ByteBuffer order = ByteBuffer.wrap(numbers).order(ByteOrder.LITTLE_ENDIAN);
     for (int i = 0; i < loaders.size(); i++) {
       append(store, "Boot%04X".formatted(FIRST_NUMBER + i), loadOption(text(loaders.get(i))));
       order.putChar((char) (FIRST_NUMBER + i));
     }
-    append(store, "BootOrder", order.array());
+    append(store, "BootOrder", numbers);
     device.write(store.rewind(), 0);
     device.flush();
   }

@@ -88,7 +88,7 @@ public final class EfiLoaders {
 
   private void readEntries(String directory, ByteBuffer entries) throws IOException {
     for (int at = 0; at < entries.limit() && entries.get(at) != 0; at += ENTRY) {
-      String name = new String(entries.array(), at, 11, StandardCharsets.ISO_8859_1);
+      String name = StandardCharsets.ISO_8859_1.decode(entries.slice(at, 11)).toString();
       String path =
           directory
               + "\\"

@@ -39,7 +39,6 @@ import ha.storage.plan.NewVolumes;
 import ha.storage.plan.Preflight;
 import ha.vm.CloudInitFiles;
 import ha.vm.InvalidVmException;
-import ha.vm.SeedChange;
 import ha.vm.VmChange;
 import ha.vm.VmPlanner;
 import ha.vm.image.ImageRequests;
@@ -130,7 +129,7 @@ final class TypedVmJob {
     Optional<CloudInitSeed> seed =
         creates
             ? Optional.empty()
-            : SeedChange.plan(draft, volume, planner.record().orElseThrow(), vm);
+            : PlannedSeed.of(draft, volume, planner.record().orElseThrow(), vm);
     warnAboutGuest(vm, seed.isPresent());
     PlanBuilder job =
         new PlanBuilder(VmTarget.of(vm, deletedDisk).withSeed(seed))

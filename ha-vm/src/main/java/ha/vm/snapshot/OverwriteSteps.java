@@ -18,7 +18,7 @@ import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.storage.plan.Preflight;
-import ha.vm.SeedChange;
+import ha.vm.plan.PlannedSeed;
 import ha.vm.plan.VmRequests;
 import java.util.Comparator;
 import java.util.List;
@@ -75,7 +75,7 @@ public record OverwriteSteps(ManagedVolume volume, NodeName writer, List<JobStep
     Optional<CloudInitSeed> seed =
         restored.isEmpty()
             ? Optional.empty()
-            : SeedChange.plan(draft, volume, current, restored.get());
+            : PlannedSeed.of(draft, volume, current, restored.get());
     PlanBuilder job =
         new PlanBuilder(
             restored

@@ -49,7 +49,7 @@ final class ResyncWaitTest {
       exists resource name:web-disk role:Primary suspended:no
       exists connection name:web-disk connection:Connected role:Secondary congested:no
       exists device name:web-disk volume:0 minor:100 disk:UpToDate size:1048576
-      exists peer-device name:web-disk volume:0 replication:SyncSource peer-disk:Inconsistent resync-suspended:no out-of-sync:%d
+      exists peer-device name:web-disk volume:0 replication:SyncSource peer-disk:Inconsistent resync-suspended:no out-of-sync:KIB
       exists -
       """;
 
@@ -64,7 +64,9 @@ final class ResyncWaitTest {
           ALICE,
           answering(
               StorageHost.class,
-              _ -> new CommandOutcome.Exited(0, STATISTICS.formatted(outOfSync), Duration.ZERO)),
+              _ ->
+                  new CommandOutcome.Exited(
+                      0, STATISTICS.replace("KIB", Long.toString(outOfSync)), Duration.ZERO)),
           daemon.tasks,
           answering(ClusterApi.class, this::answer));
 

@@ -1,8 +1,5 @@
-package ha.storage.plan;
+package ha.storage.host;
 
-import ha.api.Refusal;
-import ha.api.job.VolumeRequest;
-import ha.jobs.JobDraft;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
@@ -49,17 +46,6 @@ public record ReplicationLinks(Definitions definitions, ClusterRecord record) {
         .allMatch(one -> addresses(definitions, one.node()).contains(one.address()));
   }
 
-  static void record(JobDraft draft, VolumeRequest.ChangeReplicaAddress change) throws Refusal {
-    ManagedVolume volume = new KnownVolumes(new Preflight(draft)).idle(change.name());
-    var links = new ReplicationLinks(draft.context().definitions(), draft.context().record());
-    if (volume
-        .on(change.node())
-        .flatMap(replica -> links.newAddress(volume, replica))
-        .equals(Optional.of(change.address()))) {
-      draft.record(volume.withReplicasOn(change.node(), old -> old.withAddress(change.address())));
-    }
-  }
-
   /** The newest first. An IPv6 address has several spellings, so no text search can find it. */
   private Stream<List<String>> formerLinks(NodeName node, String address) {
     return record.revisions().reversed().stream()
@@ -72,7 +58,7 @@ public record ReplicationLinks(Definitions definitions, ClusterRecord record) {
 
   private static List<String> addresses(Definitions definitions, NodeName node) {
     try {
-      return Stream.ofNullable(definitions.nodes().get(node))
+      return Optional.ofNullable(definitions.nodes().get(node)).stream()
           .flatMap(one -> one.links().stream())
           .map(link -> InetAddress.ofLiteral(link).getHostAddress())
           .toList();

@@ -1,0 +1,40 @@
+package ha.vm.plan;
+
+import ha.api.Refusal;
+import ha.api.VmErrors;
+import ha.jobs.JobDraft;
+import ha.model.Formats;
+import ha.model.vm.CloudInitSeed;
+import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
+import ha.vm.InvalidVmException;
+import ha.vm.SeedChange;
+import java.util.List;
+import java.util.Optional;
+
+/** Adds a {@link SeedChange} to a job. */
+public final class PlannedSeed {
+  private PlannedSeed() {}
+
+  /** The new seed for a job that changes the record of the VM on this volume. */
+  public static Optional<CloudInitSeed> of(
+      JobDraft draft, ManagedVolume volume, VmRecord old, VmRecord next) throws Refusal {
+    Optional<CloudInitSeed> changed;
+    try {
+      changed =
+          volume.seed().isEmpty()
+              ? Optional.empty()
+              : new SeedChange(volume.seed().get(), old, next).result();
+    } catch (InvalidVmException e) {
+      throw new Refusal(VmErrors.invalidChange(next.name(), e.getMessage()));
+    }
+    if (changed.isPresent() && !draft.context().supports(Formats.VM_CLONES)) {
+      draft.warnings.add(
+          "The guest's cloud-init does not learn of this change, because not all nodes are"
+              + " upgraded.");
+      return Optional.empty();
+    }
+    VmOptions.requireStorable(List.of(volume.withSeed(changed)));
+    return changed;
+  }
+}
