@@ -116,13 +116,21 @@ public record JobLocks(JobTypes types, List<Job> jobs) {
   }
 
   private Stream<Claim> claims(Job job) {
-    return job.state().isActive()
-        ? types
-            .owners(job.plan())
+    List<JobType<?>> owners =
+        job.state().isActive() ? types.owners(job.plan()).toList() : List.of();
+    List<Claim> sources =
+        owners.stream()
+            .flatMap(type -> type.sources.entrySet().stream())
+            .map(source ->
+                new Claim(source.getKey(), source.getValue().apply(job.plan()), Access.READ))
+            .toList();
+    return Stream.concat(
+        sources.stream(),
+        owners.stream()
             .flatMap(type -> type.locks.entrySet().stream())
             .flatMap(lock ->
                 lock.getKey().usedBy().apply(job).stream()
                     .map(name -> new Claim(lock.getKey(), name, lock.getValue())))
-        : Stream.empty();
+            .filter(claim -> sources.stream().noneMatch(claim::overlaps)));
   }
 }

@@ -44,6 +44,7 @@ public final class JobType<R extends VolumeRequest> {
 
   final Class<R> request;
   final Map<LockScope, JobLocks.Access> locks = new LinkedHashMap<>();
+  final Map<LockScope, Function<JobPlan, Object>> sources = new LinkedHashMap<>();
   final List<StepHandlers> handlers = new ArrayList<>();
   final List<JobSchedule> schedules = new ArrayList<>();
   Predicate<JobPlan> owns = _ -> false;
@@ -108,6 +109,12 @@ public final class JobType<R extends VolumeRequest> {
   /** Other jobs may read it at the same time. */
   public JobType<R> reads(LockScope scope) {
     locks.put(scope, JobLocks.Access.READ);
+    return this;
+  }
+
+  /** The job only reads this one, even if it changes the other things of that kind. */
+  public JobType<R> copiesFrom(LockScope scope, Function<JobPlan, Object> source) {
+    sources.put(scope, source);
     return this;
   }
 

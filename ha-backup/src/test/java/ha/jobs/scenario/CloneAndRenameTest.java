@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.Refusal;
 import ha.api.job.VolumeRequest;
+import ha.jobs.JobLocks;
+import ha.jobs.JobTypes;
 import ha.jobs.LeaderStep;
 import ha.model.ResourceId;
 import ha.model.backup.BackupSubject;
@@ -15,6 +17,9 @@ import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
+import ha.storage.plan.VolumeJobs;
+import ha.vm.copy.CloneJobs;
+import ha.vm.plan.VmJobTypes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,6 +120,21 @@ final class CloneAndRenameTest {
         .filteredOn(status -> status.test().isPresent())
         .map(status -> status.subject().name())
         .containsExactly("shop");
+  }
+
+  @Test
+  void theOriginalIsBackedUpButNotChangedDuringAClone() throws Refusal {
+    cluster.submit(copy(Map.of(), Optional.empty()));
+    JobLocks locks =
+        new JobLocks(
+            new JobTypes(List.of(VmJobTypes.TYPES, CloneJobs.TYPES), List.of()),
+            cluster.leader.record.jobs());
+
+    assertThat(locks.changer(VolumeJobs.LOCK, cluster.volume(WEB).name())).isEmpty();
+    assertThat(locks.changer(VolumeJobs.LOCK, new ResourceId("shop-disk"))).isPresent();
+    assertThatThrownBy(
+            () -> cluster.submit(VolumeRequest.ChangeVm.of(WEB, Map.of("cpus", "1"), List.of())))
+        .hasMessageContaining("is still");
   }
 
   private static VolumeRequest copy(Map<String, String> settings, Optional<Boolean> start) {

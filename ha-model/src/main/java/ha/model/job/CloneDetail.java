@@ -1,5 +1,6 @@
 package ha.model.job;
 
+import ha.model.vm.VmRecord;
 import ha.model.volume.SnapshotSpec;
 import ha.model.volume.VolumeSnapshot;
 import java.util.List;
@@ -15,5 +16,9 @@ public record CloneDetail(
     implements JobDetail {
   public CloneDetail {
     disks = List.copyOf(disks);
+  }
+
+  public VmRecord original() {
+    return snapshot.flatMap(SnapshotSpec::vm).orElseThrow();
   }
 }

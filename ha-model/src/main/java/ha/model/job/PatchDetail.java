@@ -20,7 +20,7 @@ public record PatchDetail(
     homes = FixedMap.copyOf(homes);
   }
 
-  /** What happens to a server once it runs no VM. */
+  /** The work on a server once it runs no VM. */
   public enum PatchMode {
     REBOOT,
     /** Installs the distribution's updates before the reboot. */

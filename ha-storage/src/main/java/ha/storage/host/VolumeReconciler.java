@@ -59,7 +59,7 @@ public final class VolumeReconciler {
 
   private final Map<ResourceId, MonoTime> retryUntil = new HashMap<>();
 
-  /** What the reconciler asks of the cluster. */
+  /** The reconciler's requests to the cluster. */
   public interface ReconcilerRequests {
     /** Clears the failures of a resource on this node. */
     void retryStart(ResourceId resource);

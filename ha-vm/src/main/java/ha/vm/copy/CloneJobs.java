@@ -28,7 +28,6 @@ import ha.model.vm.PlannedVm;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
-import ha.model.volume.SnapshotSpec;
 import ha.model.volume.VolumeSnapshot;
 import ha.storage.host.DiskStream;
 import ha.storage.host.ReplicaSteps;
@@ -37,6 +36,7 @@ import ha.storage.plan.DiskChanges;
 import ha.storage.plan.KnownVolumes;
 import ha.storage.plan.NewVolumes;
 import ha.storage.plan.Preflight;
+import ha.storage.plan.VolumeJobs;
 import ha.vm.InvalidVmException;
 import ha.vm.RestoredVm;
 import ha.vm.job.VmEntry;
@@ -70,6 +70,10 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
                       draft -> new CloneJobs(draft, new Preflight(draft)),
                       CloneJobs::plan))
               .storedAs(plan -> plan.detail(CloneDetail.class).isPresent())
+              .copiesFrom(VolumeJobs.LOCK, plan -> plan.volumes().getLast().name())
+              .copiesFrom(
+                  VmJobs.LOCK,
+                  plan -> plan.detail(CloneDetail.class).orElseThrow().original().name())
               .since(Formats.VM_CLONES, ApiError.upgradeRequired("a VM cannot be cloned"))
               .queriesHosts((request, node, cluster) ->
                   VmJobTypes.hostQueryFor(request.original(), node, cluster))
@@ -143,7 +147,7 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
   private JobPlan copy(CloneVm request, CloneSource source, ResourceId volumeName)
       throws Refusal, InvalidVmException {
     ResourceId name = request.name();
-    VmRecord old = source.detail().snapshot().flatMap(SnapshotSpec::vm).orElseThrow();
+    VmRecord old = source.detail().original();
     VolumeRequest.StorageTarget target = beside(source.volume(), old);
     List<NodeName> nodes = preflight.pair(target);
     new VmHosts(preflight, nodes, Optional.of(old.hypervisor())).requireFreeName(name);

@@ -6,7 +6,7 @@ import ha.jobs.ClusterApi;
 import ha.model.job.DrillDetail;
 import java.util.Optional;
 
-/** What a drill needs from the daemon. */
+/** The daemon's services for a drill. */
 public interface DrillHost {
   /** The doctor's outcome for the VMs of the failing server. */
   record DrillPrediction(String text, boolean keepsRunning) {}
