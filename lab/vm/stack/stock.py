@@ -66,6 +66,12 @@ def download_packages(directory: str, *packages: str) -> None:
     subprocess.run([SCRIPTS / "download-packages", IMAGES, directory, *packages], check=True)
 
 
+def require_mappings() -> None:
+    """User-Mode Linux can need one mapping for each page of a guest. Otherwise it kills QEMU in a migration."""
+    if int(Path("/proc/sys/vm/max_map_count").read_text()) < MAPPINGS:
+        raise LabError(f"this guest needs more memory mappings; run: sysctl vm.max_map_count={MAPPINGS}")
+
+
 def install(build: Path) -> bool:
     """Builds the root disk for new hosts. Returns whether it has changed."""
     packages = [find_package(build, name) for name in ("ha", "ha-runtime")] + sorted(BACKUP_TOOLS.glob("*.deb"))
@@ -193,9 +199,7 @@ class StockLab(Lab):  # type: ignore[misc]
         self.witness = StockMachine(layout.WITNESS)  # powered off unless a scenario boots it
         if guest == "debian":
             self.guest_boot_timeout = 1800
-            # User-Mode Linux can need one mapping for each page. Otherwise it kills QEMU in a migration.
-            if int(Path("/proc/sys/vm/max_map_count").read_text()) < MAPPINGS:
-                raise LabError(f"this guest needs more memory mappings; run: sysctl vm.max_map_count={MAPPINGS}")
+            require_mappings()
 
     def boot_fresh_hosts(
         self, packages_of_alice: Path | None = None, before_boot: Callable[[StockMachine], None] = lambda _: None

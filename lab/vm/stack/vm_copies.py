@@ -2,21 +2,25 @@
 
 import subprocess
 
-from stack import records
+from stack import layout, records
 from stack.busy_faults import backing_device
 from stack.chores import two_vms
-from stack.machine import LabError
+from stack.machine import LabError, copy
 from stack.scenarios import STOCK, scenario, writes
-from stack.stock import GUESTS, IMAGES, SHARE
+from stack.stock import GUESTS, IMAGES, SHARE, require_mappings
 from stack.two_disks import PLATFORM, hactl
-from stack.vm_tutorial import RECORDS_OFFSET
+from stack.vm_tutorial import RECORDS_OFFSET, init_and_join
 from stack.volume_faults import PATIENCE
 from stack.xen_tutorial import Run
 
-# A client in VLAN 20. The guest runs on the other host, so the frames cross the cable.
-PING = """ip netns add client; ip link add veth20 up master hb20-br0 type veth peer eth0 netns client
-ip -n client address add 10.0.0.99/24 dev eth0; ip -n client link set eth0 up
-ip netns exec client ping -c 1 -w 10 10.0.0.52; code=$?; ip link delete veth20; ip netns delete client; exit $code"""
+DEBIAN_BOOT_SECONDS = 1800
+
+
+def in_vlan(command: str) -> str:
+    """A script that runs the command as a client in VLAN 20. Use the other host, so that the frames cross the cable."""
+    return f"""ip netns add client; ip link add veth20 up master hb20-br0 type veth peer eth0 netns client
+    ip -n client address add 10.0.0.99/24 dev eth0; ip -n client link set eth0 up
+    until ip netns exec client {command}; do sleep 5; done; ip link delete veth20; ip netns delete client"""
 
 
 def vlan(run: Run) -> None:
@@ -28,7 +32,7 @@ def vlan(run: Run) -> None:
     hactl(run, lab.alice, f"vm create build --image /mnt/build.vhdx {GUESTS['tiny']} {PLATFORM} {settings}")
     for host, client in ((lab.alice, lab.bob), (lab.bob, lab.alice)):
         hactl(run, lab.alice, f"migrate build --to {host.must('hostname').strip()} --yes --timeout 10min")
-        client.must(f"until ({PING}); do sleep 2; done", PATIENCE)
+        client.must(in_vlan("ping -c 1 -w 10 10.0.0.52"), PATIENCE)
         client.must("! ping -c 1 -w 3 10.0.0.52")
     hactl(run, lab.alice, "vm remove build --delete-disks --confirm build")
 
@@ -54,6 +58,34 @@ def clone_and_rename(run: Run) -> None:
         raise LabError("the original has not kept running")
 
 
-SCENARIOS = {"vlan": vlan, "clone": clone_and_rename}
+def host_key(run: Run, vm: str, address: str) -> str:
+    (client,) = (node for node in run.lab.each() if node.run(f"virsh domstate {vm}")[1].strip() != "running")
+    output = client.must(in_vlan(f"ssh-keyscan -q -T 60 -t ed25519 {address}"), DEBIAN_BOOT_SECONDS)
+    client.must(f"! ping -c 1 -w 3 {address}")
+    key: str = output.split("ssh-ed25519")[1].split()[0]
+    run.say(f"{client.name} reaches {vm} at {address}, only in the VLAN. Its host key is {key}")
+    return key
+
+
+def import_debian(run: Run) -> None:
+    """A Debian guest with UEFI from a VHDX file migrates in a VLAN. Its clone has another address and host key."""
+    lab = run.lab
+    require_mappings()
+    copy(IMAGES / "debian.vhdx", SHARE)
+    lab.boot_fresh_hosts()
+    init_and_join(lab)
+    hardware = f"--memory 384M --cpus 1 --disk /dev/vda {PLATFORM} --set networks.lan.vlan=20"
+    login = f"--ssh-key {layout.NODE_KEY}.pub --address 10.0.0.70/24"
+    hactl(run, lab.alice, f"vm create shop --image /mnt/debian.vhdx {hardware} {login}")
+    key = host_key(run, "shop", "10.0.0.70")
+    hactl(run, lab.alice, "migrate shop --yes --timeout 20min")
+    if host_key(run, "shop", "10.0.0.70") != key:
+        raise LabError("the migration has changed the host key")
+    hactl(run, lab.alice, "vm clone shop copy --address 10.0.0.71/24")
+    if host_key(run, "copy", "10.0.0.71") == key or host_key(run, "shop", "10.0.0.70") != key:
+        raise LabError("the clone must have a new host key, and the original must keep its own")
+
+
+SCENARIOS = {"vlan": vlan, "clone": clone_and_rename, "import-debian": import_debian}
 for label, action in SCENARIOS.items():
     scenario(label, hosts=STOCK)(action)
