@@ -18,5 +18,13 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <fileSet>
+      <directory>target/ha/docs</directory>
+      <outputDirectory>docs</outputDirectory>
+      <includes><include>*.md</include></includes>
+      <excludes><exclude>README.md</exclude></excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
   </fileSets>
 </assembly>

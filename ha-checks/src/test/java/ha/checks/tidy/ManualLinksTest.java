@@ -28,20 +28,14 @@ class ManualLinksTest {
 
     assertThat(releasedLinks())
         .isNotEmpty()
-        .allMatch(link -> LinksRule.resolves(readme, "docs/" + link));
+        .allMatch(link -> LinksRule.resolves(readme, "docs/" + link.split(" ", 3)[1]));
   }
 
   /** The site omits these files, so a new page must be in a folder. */
   @Test
-  void pagesOutsideTheFoldersOnlyForwardReleasedLinks() {
-    List<String> released =
-        releasedLinks().stream().map(link -> "docs/" + link.replaceFirst("#.*", "")).toList();
-
-    assertThat(PROJECT.ending(".md").filter(file -> file.path().matches("docs/(?!README)[^/]+")))
-        .allSatisfy(file -> {
-          assertThat(file.path()).isIn(released);
-          assertThat(file.lines()).startsWith("# Page moved");
-        });
+  void noPageIsOutsideTheFolders() {
+    assertThat(PROJECT.ending(".md"))
+        .noneMatch(file -> file.path().matches("docs/(?!README)[^/]+"));
   }
 
   /** The packages contain the manual, but not the sources or the labs. */
