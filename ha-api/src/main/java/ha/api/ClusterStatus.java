@@ -7,6 +7,7 @@ import ha.model.Term;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.message.Fix;
 import ha.model.plan.Problem.Severity;
+import ha.model.snapshot.Standing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +79,22 @@ public record ClusterStatus(
             all.stream()
                 .filter(r -> r.instances().stream().anyMatch(i -> i.id().base().equals(id.base())))
                 .findFirst());
+  }
+
+  /** The resources that run a VM. */
+  public List<ResourceStatus> vms() {
+    return allResources().stream().filter(resource -> resource.vm().isPresent()).toList();
+  }
+
+  /** The nodes that are no witnesses. */
+  public List<NodeName> servers() {
+    return nodes.stream().map(NodeStatus::name).filter(node -> !witnesses.contains(node)).toList();
+  }
+
+  public List<NodeName> onlineServers() {
+    return servers().stream()
+        .filter(name -> node(name).orElseThrow().standing() == Standing.MEMBER)
+        .toList();
   }
 
   /** The node of that name. */

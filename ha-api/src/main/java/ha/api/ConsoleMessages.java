@@ -1,10 +1,13 @@
 package ha.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
 import ha.model.ledger.ApiToken;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** The requests and answers about tokens and about the web console's listeners. */
 public final class ConsoleMessages {
@@ -17,9 +20,22 @@ public final class ConsoleMessages {
    * @param id see {@link TokenSecret#id}
    * @param hash see {@link TokenSecret#hash}
    * @param until the expiry time
+   * @param vms if not empty, the token has no role, and can only use the screens and the power
+   *     buttons of these VMs
    */
   public record TokenCreation(
-      String name, AccessRole role, String id, String hash, Instant until, String reason) {}
+      String name,
+      AccessRole role,
+      String id,
+      String hash,
+      Instant until,
+      String reason,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ResourceId> vms) {
+    public TokenCreation(
+        String name, AccessRole role, String id, String hash, Instant until, String reason) {
+      this(name, role, id, hash, until, reason, List.of());
+    }
+  }
 
   /** Revokes a token. */
   public record TokenRevocation(String name, String reason) {}
@@ -35,9 +51,11 @@ public final class ConsoleMessages {
       Instant created,
       Instant expires,
       String author,
-      String reason) {
+      String reason,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ResourceId> vms) {
     public static TokenInfo of(ApiToken t) {
-      return new TokenInfo(t.name(), t.role(), t.created(), t.expires(), t.author(), t.reason());
+      return new TokenInfo(
+          t.name(), t.role(), t.created(), t.expires(), t.author(), t.reason(), t.vms());
     }
   }
 
@@ -70,9 +88,15 @@ public final class ConsoleMessages {
    * @param urls the addresses of the start page, host names first; empty if the port is closed
    * @param fingerprint the SHA-256 hash of the certificate; empty if the port is closed
    * @param problem why the port cannot be opened, or empty
+   * @param certificate in PEM format; absent if the port is closed
    */
   public record NodeConsole(
-      NodeName node, boolean enabled, List<String> urls, String fingerprint, String problem) {
+      NodeName node,
+      boolean enabled,
+      List<String> urls,
+      String fingerprint,
+      String problem,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> certificate) {
     public NodeConsole {
       urls = List.copyOf(urls);
     }

@@ -10,6 +10,12 @@ import ha.api.ConsoleMessages.TokenCreation;
 import ha.api.ConsoleMessages.TokenInfo;
 import ha.api.ConsoleMessages.TokenList;
 import ha.api.ConsoleMessages.TokenRevocation;
+import ha.api.UsageMessages.ClusterUsage;
+import ha.api.UsageMessages.NodeUsage;
+import ha.api.UsageMessages.OfNodeHistory;
+import ha.api.UsageMessages.OfUsage;
+import ha.api.UsageMessages.OfVmHistory;
+import ha.api.UsageMessages.UsageHistory;
 import ha.api.job.BackupMessages.BackupDescription;
 import ha.api.job.BackupMessages.BackupList;
 import ha.api.job.BackupMessages.BackupQuery;
@@ -20,6 +26,7 @@ import ha.api.job.BackupMessages.RepositorySetup;
 import ha.api.job.HostInventory;
 import ha.api.job.ImageList;
 import ha.api.job.JobActionTexts;
+import ha.api.job.JobMessages;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobCancel;
 import ha.api.job.JobMessages.JobList;
@@ -33,6 +40,7 @@ import ha.api.job.VmMessages.OfGuest;
 import ha.api.job.VmMessages.OfVm;
 import ha.api.job.VmMessages.VmChoices;
 import ha.api.job.VmMessages.VmDetails;
+import ha.api.job.VmMessages.VmList;
 import ha.api.job.VmResizePlan;
 import ha.api.job.VmResizeRequest;
 import ha.model.job.Job;
@@ -427,6 +435,30 @@ public final class Endpoints {
           Queries.All.class,
           JobActionTexts.class,
           "the sentences that describe the steps of jobs");
+
+  public static final Endpoint<JobMessages.OfJob, Job> JOB =
+      get("/v1/jobs/details", JobMessages.OfJob.class, Job.class, "one job");
+  public static final Endpoint<Queries.All, VmList> VMS =
+      get("/v1/vms", VmList.class, "the state, sizes and replication of each VM");
+  public static final Endpoint<MigrationBaseline, MigrationBaseline.MigrationResult>
+      CHECK_MIGRATIONS =
+          post(
+              "/v1/migrations/check",
+              MigrationBaseline.class,
+              MigrationBaseline.MigrationResult.class,
+              "find the live migrations that ended in a restart; changes nothing");
+  public static final Endpoint<Queries.All, ClusterUsage> USAGE =
+      get("/v1/usage", ClusterUsage.class, "the load and the free capacity of all servers");
+  public static final Endpoint<OfVmHistory, UsageHistory> VM_USAGE_HISTORY =
+      get("/v1/usage/history", OfVmHistory.class, UsageHistory.class, "a VM's past load");
+  public static final Endpoint<OfUsage, NodeUsage> NODE_USAGE =
+      get("/v1/node-usage", OfUsage.class, NodeUsage.class, "the load of one server and its VMs");
+  public static final Endpoint<OfNodeHistory, UsageHistory> NODE_USAGE_HISTORY =
+      get(
+          "/v1/node-usage/history",
+          OfNodeHistory.class,
+          UsageHistory.class,
+          "a server's past load");
 
   /** All endpoints in documentation order. Must be declared last, because it copies the list. */
   public static final List<Endpoint<?, ?>> ALL = List.copyOf(DECLARED);

@@ -161,6 +161,13 @@ public final class OpenApi {
   private Map<String, Object> content(RouteBody body) {
     return object(
         body.mediaType(),
-        body.record().map(type -> object("schema", schemas.ofAnswer(type))).orElse(Map.of()));
+        object(
+            "schema",
+            body.record()
+                .map(schemas::ofAnswer)
+                .orElse(
+                    body.equals(RouteBody.BYTES)
+                        ? object("type", "string", "format", "binary")
+                        : object("type", "string"))));
   }
 }

@@ -1,5 +1,6 @@
 package ha.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.yaml.syntax.Finding;
@@ -78,13 +79,25 @@ public record PlanSummary(
    * @param action a verb: {@code start}, {@code stop}, {@code move}, {@code migrate}, {@code fence}
    * @param subject the resource or node it is done to
    * @param reason why, one sentence
+   * @param effect for a VM, what its guest experiences
    */
   public record Step(
       String action,
       String subject,
       Optional<NodeName> from,
       Optional<NodeName> to,
-      String reason) {}
+      String reason,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> effect) {
+    /** A step that is not about a VM. */
+    public Step(
+        String action,
+        String subject,
+        Optional<NodeName> from,
+        Optional<NodeName> to,
+        String reason) {
+      this(action, subject, from, to, reason, Optional.empty());
+    }
+  }
 
   /** The expected downtime of a resource, estimated from its history; zero if unknown. */
   public record Downtime(ResourceId resource, Duration estimate) {}

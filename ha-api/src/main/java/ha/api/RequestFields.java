@@ -20,12 +20,20 @@ public final class RequestFields {
   /** The first release that knows each field. */
   static final Map<String, String> ADDED =
       Map.of(
-          "CreateVm.settings", "1.0",
-          "DiskImage.member", "1.0",
-          "TargetRoleOrder.force", "1.0",
-          "TargetRoleOrder.discardOverlay", "1.0",
-          "FenceConfirmOrder.ignorePowerState", "1.1",
-          "LeadAloneOrder.ignorePowerState", "1.1");
+          "CreateVm.settings",
+          "1.0",
+          "DiskImage.member",
+          "1.0",
+          "TokenCreation.vms",
+          "1.1",
+          "TargetRoleOrder.force",
+          "1.0",
+          "TargetRoleOrder.discardOverlay",
+          "1.0",
+          "FenceConfirmOrder.ignorePowerState",
+          "1.1",
+          "LeadAloneOrder.ignorePowerState",
+          "1.1");
 
   private RequestFields() {}
 

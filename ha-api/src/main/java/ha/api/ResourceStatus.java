@@ -59,8 +59,37 @@ public record ResourceStatus(
    * The details of a virtual machine.
    *
    * @param lastMigrationPause how long the guest was paused in its last live migration, if measured
+   * @param diskBytes the total size of its managed volumes
+   * @param address the IP address that cloud-init sets
+   * @param replication the worst state among its DRBD volumes; absent if it depends on none
+   * @param ownResources the top-level resources of the volumes that only this VM uses
    */
-  public record VmStatus(Optional<Duration> lastMigrationPause) {}
+  public record VmStatus(
+      Optional<Duration> lastMigrationPause,
+      Optional<Long> memoryBytes,
+      Optional<Integer> cpus,
+      Optional<Long> diskBytes,
+      Optional<String> address,
+      Optional<String> description,
+      Optional<VmReplication> replication,
+      List<ResourceId> ownResources) {}
+
+  /**
+   * Whether a second server has a VM's data.
+   *
+   * @param text a few words for people
+   */
+  public record VmReplication(Redundancy state, String text) {}
+
+  /** From the best to the worst. */
+  public enum Redundancy {
+    IN_SYNC,
+    STOPPED,
+    UNKNOWN,
+    RESYNCING,
+    SINGLE_REPLICA,
+    DEGRADED
+  }
 
   /** This resource and its descendants, parents before children. */
   public List<ResourceStatus> all() {

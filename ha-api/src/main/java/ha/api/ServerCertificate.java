@@ -4,6 +4,8 @@ import ha.model.Sha256;
 import ha.model.system.FileTree;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,13 +18,21 @@ import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
@@ -51,6 +61,17 @@ public final class ServerCertificate {
    * @param name may contain letters, digits, spaces and {@code ._-}
    */
   public static ServerCertificate create(String name, Duration lifetime) throws IOException {
+    return create(name, lifetime, List.of(), Optional.empty());
+  }
+
+  /**
+   * Creates a certificate for these host names and IP addresses.
+   *
+   * @param former provides the key, which clients may have pinned
+   */
+  public static ServerCertificate create(
+      String name, Duration lifetime, List<String> hosts, Optional<ServerCertificate> former)
+      throws IOException {
     Path directory =
         Files.createTempDirectory(
             "ha-certificate",
@@ -62,7 +83,21 @@ public final class ServerCertificate {
       new SecureRandom().nextBytes(random);
       String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
       Files.writeString(password, secret);
-      runKeytool(name, lifetime, store, password);
+      List<String> action =
+          new ArrayList<>(
+              former.isPresent()
+                  ? List.of("-selfcert")
+                  : List.of("-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1"));
+      if (former.isPresent()) {
+        try (OutputStream out = Files.newOutputStream(store)) {
+          former.get().keyStore(secret.toCharArray()).store(out, secret.toCharArray());
+        }
+      }
+      if (!alternativeNames(hosts).isEmpty()) {
+        action.addAll(
+            List.of("-ext", "SubjectAlternativeName=" + String.join(",", alternativeNames(hosts))));
+      }
+      runKeytool(action, name, lifetime, store, password);
       KeyStore keys = KeyStore.getInstance(store.toFile(), secret.toCharArray());
       return new ServerCertificate(
           (PrivateKey) keys.getKey(ALIAS, secret.toCharArray()),
@@ -74,20 +109,42 @@ public final class ServerCertificate {
     }
   }
 
-  private static void runKeytool(String name, Duration lifetime, Path store, Path password)
+  /** Whether it names all of these hosts that a certificate can name. */
+  public boolean covers(List<String> hosts) {
+    try {
+      Collection<List<?>> names =
+          Objects.requireNonNullElse(certificate().getSubjectAlternativeNames(), List.of());
+      return alternativeNames(names.stream().map(name -> name.get(1).toString()).toList())
+          .containsAll(alternativeNames(hosts));
+    } catch (CertificateParsingException e) {
+      return false;
+    }
+  }
+
+  private static Set<String> alternativeNames(List<String> hosts) {
+    Set<String> names = new LinkedHashSet<>();
+    for (String host : hosts) {
+      try {
+        names.add("ip:" + InetAddress.ofLiteral(host.replaceFirst("%.*", "")).getHostAddress());
+      } catch (IllegalArgumentException e) {
+        if (host.matches("(?i)[a-z0-9][a-z0-9-]*(\\.[a-z0-9][a-z0-9-]*)*")) {
+          names.add("dns:" + host);
+        }
+      }
+    }
+    return names;
+  }
+
+  private static void runKeytool(
+      List<String> action, String name, Duration lifetime, Path store, Path password)
       throws IOException {
     List<String> command =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
             "-J-XX:TieredStopAtLevel=1", // Cheapest for a short-lived JVM.
             "-J-XX:+UseSerialGC",
-            "-genkeypair",
             "-alias",
             ALIAS,
-            "-keyalg",
-            "EC",
-            "-groupname",
-            "secp256r1",
             "-dname",
             "CN=" + name,
             "-ext",
@@ -100,7 +157,10 @@ public final class ServerCertificate {
             store.toString(),
             "-storepass:file",
             password.toString());
-    Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
+    Process keytool =
+        new ProcessBuilder(Stream.concat(command.stream(), action.stream()).toList())
+            .redirectErrorStream(true)
+            .start();
     keytool.getOutputStream().close();
     String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {
@@ -178,9 +238,12 @@ public final class ServerCertificate {
 
   /** The key and the chain in PEM format. The result is secret. */
   public String pem() {
-    StringBuilder text = new StringBuilder(part(KEY, key.getEncoded()));
-    chain.forEach(certificate -> text.append(part(CERTIFICATE, encoded(certificate))));
-    return text.toString();
+    return part(KEY, key.getEncoded()) + publicPem();
+  }
+
+  /** The chain in PEM format. */
+  public String publicPem() {
+    return chain.stream().map(one -> part(CERTIFICATE, encoded(one))).collect(Collectors.joining());
   }
 
   private static String part(String label, byte[] content) {
@@ -197,18 +260,22 @@ public final class ServerCertificate {
   public SSLContext context() throws IOException {
     try {
       char[] none = {};
-      KeyStore keys = KeyStore.getInstance("PKCS12");
-      keys.load(null, none);
-      keys.setKeyEntry(ALIAS, key, none, chain.toArray(Certificate[]::new));
       KeyManagerFactory managers =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      managers.init(keys, none);
+      managers.init(keyStore(none), none);
       SSLContext context = SSLContext.getInstance("TLSv1.3");
       context.init(managers.getKeyManagers(), null, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IOException("the certificate cannot be used for TLS: " + e.getMessage(), e);
     }
+  }
+
+  private KeyStore keyStore(char[] password) throws IOException, GeneralSecurityException {
+    KeyStore keys = KeyStore.getInstance("PKCS12");
+    keys.load(null, password);
+    keys.setKeyEntry(ALIAS, key, password, chain.toArray(Certificate[]::new));
+    return keys;
   }
 
   /** The SHA-256 fingerprint of a certificate. */

@@ -6,12 +6,15 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Registers only the requested subcommand if possible, to keep startup fast. */
@@ -55,6 +58,9 @@ final class CommandTree {
     }
     builtIn.names().forEach(name -> add(root, builtIn, name, context));
     root.addSubcommand(new HelpCommand());
+    root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+    root.getHelpSectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> byTask(help, builtIn.groups()));
     for (HactlCommand command : ServiceLoader.load(HactlCommand.class)) {
       List<String> names = command.names();
       CommandLine line = new CommandLine(command.create(context));
@@ -62,6 +68,22 @@ final class CommandTree {
       root.addSubcommand(
           names.getFirst(), line, names.subList(1, names.size()).toArray(String[]::new));
     }
+  }
+
+  private static String byTask(CommandLine.Help help, List<CommandCatalog.HelpGroup> groups) {
+    Map<String, CommandLine.Help> left = new LinkedHashMap<>(help.subcommands());
+    StringBuilder text = new StringBuilder();
+    for (CommandCatalog.HelpGroup group : groups) {
+      Map<String, CommandLine.Help> listed = new LinkedHashMap<>(left);
+      listed
+          .values()
+          .removeIf(command ->
+              !group.equals(groups.getLast())
+                  && !group.names().contains(command.commandSpec().name()));
+      left.keySet().removeAll(listed.keySet());
+      text.append(help.createHeading("%n%s:%n", group.task())).append(help.commandList(listed));
+    }
+    return text.toString();
   }
 
   /** Loaded by name, because a ServiceLoader opens every jar, which adds 20 ms to each start. */

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,8 @@ final class TokenCommandsTest extends CommandTest {
         Samples.ago(Duration.ofDays(30)),
         Samples.NOW.plus(left),
         "root@alice",
-        "on call");
+        "on call",
+        List.of());
   }
 
   @Test
@@ -105,8 +107,15 @@ final class TokenCommandsTest extends CommandTest {
             Endpoints.NODE_CONSOLE,
             query ->
                 query.node().equals(Samples.ALICE)
-                    ? new NodeConsole(query.node(), true, List.of("https://alice:7806/"), "AB", "")
-                    : new NodeConsole(query.node(), true, List.of(), "", "the port is in use"));
+                    ? new NodeConsole(
+                        query.node(),
+                        true,
+                        List.of("https://alice:7806/"),
+                        "AB",
+                        "",
+                        Optional.empty())
+                    : new NodeConsole(
+                        query.node(), true, List.of(), "", "the port is in use", Optional.empty()));
 
     Golden.check("console-enable", run().width(100).hactl("console", "--enable").out());
   }

@@ -58,9 +58,16 @@ class ConsoleVmTest {
       assertThat(runs(cluster, "virsh .* console -- guest")).isTrue();
       browser.go("vms");
       TestCluster.await("ssh and virsh have exited", () -> !runs(cluster, "virsh .* console "));
-      browser.awaitText("tbody tr", "last paused for");
+      browser.awaitText("tbody tr", "started on " + target);
+      browser.awaitText("tbody [data-column=CPU]", "%");
       assertThat(browser.texts("tbody tr")).hasSize(1);
       browser.photograph("console-vms");
+      browser.go("");
+      browser.awaitText(".verdict", "1 of 1 VM running");
+      browser.awaitText(".verdict", "Busiest VM: guest");
+      assertThat(browser.barriers()).isEmpty();
+      browser.go("resource/guest");
+      browser.awaitText("dd", "last paused for");
 
       screenFollowsTheVm(browser, cluster, target, source);
       resize(browser, cluster);
@@ -140,6 +147,7 @@ class ConsoleVmTest {
     browser.go("resource/guest");
     browser.awaitText("dd", "128 MiB memory · 3 CPUs");
     browser.awaitText("dd", "%");
+    browser.awaitText("summary", "M is a migration");
     assertThat(browser.barriers()).isEmpty();
     browser.photographAtBothWidths("console-vm");
     browser.click("Power off");

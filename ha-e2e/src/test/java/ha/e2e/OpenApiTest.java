@@ -30,10 +30,13 @@ class OpenApiTest {
 
   @Test
   void shippedFileIsCurrent() throws IOException {
+    String described = ApiDescriptions.addedTo(GENERATED);
+    assertThat(OpenApiValidator.documentErrors(described)).isEmpty();
+    assertThat(described).contains("the used share of all CPUs");
     if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(FILE, GENERATED);
+      Files.writeString(FILE, described);
     }
-    assertThat(Files.readString(FILE).equals(GENERATED))
+    assertThat(Files.readString(FILE).equals(described))
         .as("%s is current; regenerate it with -Drewrite=true", FILE)
         .isTrue();
   }
@@ -57,6 +60,8 @@ class OpenApiTest {
     assertThat(operations.map(operation -> String.valueOf(operation.get("operationId"))))
         .contains("getStatus", "postJobsStart", "deleteSession")
         .doesNotHaveDuplicates();
+    assertThat(Json.text(validator.operation("POST", "/v1/images/upload")))
+        .contains("\"format\":\"binary\"");
     assertThat(Json.text(validator.operation("POST", "/v1/restart-daemon")))
         .contains("\"name\":\"node\",\"in\":\"query\",\"required\":true");
   }

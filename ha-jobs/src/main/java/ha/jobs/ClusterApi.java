@@ -1,10 +1,8 @@
 package ha.jobs;
 
 import ha.api.ApiError;
-import ha.api.ClusterStatus;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
-import ha.api.NodeStatus;
 import ha.api.Refusal;
 import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InventoryQuery;
@@ -13,11 +11,12 @@ import ha.api.job.JobMessages.JobRequest;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.ledger.Revision;
-import ha.model.snapshot.Standing;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 
 /** The daemon's API, with one caller's name. Its methods block, so the core must not call them. */
 public interface ClusterApi {
@@ -32,6 +31,10 @@ public interface ClusterApi {
   /** Asks the nodes in parallel. */
   Inventories inventories(Map<NodeName, InventoryQuery> queries);
 
+  /** Sends a query that names its node to several nodes in parallel. Omits those that fail. */
+  <Q extends Record, A> SortedMap<NodeName, A> askEach(
+      List<NodeName> nodes, Endpoint<Q, A> endpoint, Function<NodeName, Q> query, Duration timeout);
+
   /** Has the leader plan a job. */
   JobAnswer submit(JobRequest request, Inventories inventories) throws Refusal;
 
@@ -43,11 +46,6 @@ public interface ClusterApi {
   }
 
   default List<NodeName> onlineServers() throws Refusal {
-    ClusterStatus status = ask(Endpoints.STATUS);
-    return status.nodes().stream()
-        .filter(node -> node.standing() == Standing.MEMBER)
-        .map(NodeStatus::name)
-        .filter(node -> !status.witnesses().contains(node))
-        .toList();
+    return ask(Endpoints.STATUS).onlineServers();
   }
 }

@@ -80,5 +80,11 @@ public final class Formats {
   /** From this format on, a VM can be cloned or renamed, and its cloud-init disk can change. */
   public static final int VM_CLONES = 9;
 
+  /** From this format on, a move may name only the server on which a new VM starts. */
+  public static final int FIRST_SERVER = 9;
+
+  /** From this format on, a token may be limited to named VMs. */
+  public static final int VM_TOKENS = 9;
+
   private Formats() {}
 }

@@ -71,6 +71,7 @@ public record RestoredVm(ResourceId name, VmRecord saved, List<VmRecord> others)
               || group == VmKeyGroup.DISK_IMAGE
               || group == VmKeyGroup.RESTART
               || key.equals("volume")
+              || key.equals(VmSpec.START_ON)
               || (copy && group == VmKeyGroup.NETWORK && key.endsWith(".mac"));
         });
     for (VmDevice disk : saved.attached(DeviceType.DISK)) {

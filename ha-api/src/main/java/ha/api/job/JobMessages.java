@@ -117,4 +117,7 @@ public interface JobMessages {
     /** The job needs nothing more from this node in that step. */
     OVER
   }
+
+  /** Asks for one job. */
+  public record OfJob(long id) {}
 }

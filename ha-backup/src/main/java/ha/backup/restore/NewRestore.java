@@ -36,6 +36,7 @@ import ha.storage.plan.VolumeRequests;
 import ha.vm.InvalidVmException;
 import ha.vm.RestoredVm;
 import ha.vm.copy.DiskCopies;
+import ha.vm.job.NewVmPlacement;
 import ha.vm.job.VmEntry;
 import ha.vm.job.VmJobs;
 import ha.vm.plan.RequestedSpecs;
@@ -123,6 +124,7 @@ final class NewRestore {
     job.undoneBy(disks.rollback());
     job.add(disks.completion());
     job.byLeader(JobAction.RECORD_VM);
+    new NewVmPlacement(context, vm, volume.nodes()).check(start);
     if (start) {
       job.byLeader(JobAction.WAIT_UNTIL_VM_STARTED);
     }

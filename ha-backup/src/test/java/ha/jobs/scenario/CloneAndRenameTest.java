@@ -9,17 +9,22 @@ import ha.api.job.VolumeRequest;
 import ha.jobs.JobLocks;
 import ha.jobs.JobTypes;
 import ha.jobs.LeaderStep;
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.backup.BackupSubject;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.vm.HostReport;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.storage.plan.VolumeJobs;
 import ha.vm.copy.CloneJobs;
 import ha.vm.plan.VmJobTypes;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +32,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CloneAndRenameTest {
   private static final ResourceId SHOP = new ResourceId("shop");
@@ -135,6 +142,36 @@ final class CloneAndRenameTest {
     assertThatThrownBy(
             () -> cluster.submit(VolumeRequest.ChangeVm.of(WEB, Map.of("cpus", "1"), List.of())))
         .hasMessageContaining("is still");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4096, 8192, , bob", "8192, 4096, , alice", "8192, 4096, bob, bob"})
+  void aNewVmStartsOnTheChosenOrTheEmptierServer(
+      String alice, String bob, String chosen, String expected) throws Refusal {
+    Map.of("alice", alice, "bob", bob)
+        .forEach((node, mib) ->
+            cluster.leader.record =
+                cluster.leader.record.apply(
+                    cluster.leader.record.position(),
+                    new LedgerEntry.AttributeChanged(
+                        Instant.EPOCH,
+                        new NodeName(node),
+                        HostReport.MEMORY,
+                        Optional.of(mib),
+                        "")));
+    Map<String, String> settings =
+        new TreeMap<>(Map.of("cloud-init.address", "10.0.0.6/24", "start-on", "nobody"));
+    assertThatThrownBy(() -> cluster.submit(copy(settings, Optional.empty())))
+        .hasMessageContaining("an online server");
+    settings.compute("start-on", (_, _) -> chosen);
+
+    cluster.submit(copy(settings, Optional.empty()));
+    cluster.finish();
+
+    var move =
+        (OperatorOverride.Move)
+            cluster.leader.record.override("move/shop").orElseThrow().override();
+    assertThat(move.to()).contains(new NodeName(expected));
   }
 
   private static VolumeRequest copy(Map<String, String> settings, Optional<Boolean> start) {

@@ -54,61 +54,30 @@ import java.util.List;
 
 /** The built-in commands of {@code hactl}. Each is created on demand. */
 public final class BuiltInCommands implements CommandCatalog {
-  private static final List<String> NAMES =
+  private static final List<HelpGroup> GROUPS =
       List.of(
-          "init",
-          "join",
-          "status",
-          "explain",
-          "doctor",
-          "history",
-          "outages",
-          "audit",
-          "why-rebooted",
-          "console",
-          "metrics",
-          "alerts",
-          "report",
-          "check",
-          "simulate",
-          "import",
-          "apply",
-          "config",
-          "resource",
-          "vm",
-          "image",
-          "volume",
-          "jobs",
-          "migrate",
-          "start",
-          "stop",
-          "restart",
-          "cleanup",
-          "cancel",
-          "standby",
-          "unstandby",
-          "maintenance",
-          "patch",
-          "drill",
-          "shutdown",
-          "upgrade",
-          "ticket",
-          "fence",
-          "hardware",
-          "quorum",
-          "key",
-          "token",
-          "backup",
-          "restore",
-          "agents",
-          "agent",
-          "drbd",
-          "completion",
-          "version");
+          group("Set up the cluster", "init join drill"),
+          group("Run VMs", "vm start stop restart migrate image volume jobs"),
+          group("Monitor", "status doctor console history outages alerts metrics"),
+          group(
+              "Maintain the servers",
+              "patch standby unstandby maintenance upgrade shutdown hardware"),
+          group(
+              "Find and fix problems",
+              "explain why-rebooted cleanup cancel fence quorum drbd report"),
+          group(
+              "Change the configuration",
+              "config check apply simulate resource import agents agent ticket"),
+          group("Protect the cluster's own files and access", "backup restore token key audit"),
+          group("Other commands", "completion version"));
+
+  private static HelpGroup group(String task, String names) {
+    return new HelpGroup(task, List.of(names.split(" ", -1)));
+  }
 
   @Override
-  public List<String> names() {
-    return NAMES;
+  public List<HelpGroup> groups() {
+    return GROUPS;
   }
 
   @Override

@@ -15,6 +15,7 @@ import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.Role;
+import ha.model.backup.BackupSubject;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
 import ha.model.ledger.OperatorOverride;
 import java.time.Duration;
@@ -40,13 +41,63 @@ final class ResourcesView {
   }
 
   void onto(Page page) {
+    List<ResourceStatus> vms = shown(status.vms());
+    List<ResourceStatus> others =
+        shown(status.resources()).stream().filter(top -> wide || !isFolded(top, vms)).toList();
+    if (!vms.isEmpty()) {
+      vmsOnto(page, vms);
+      if (others.isEmpty()) {
+        return;
+      }
+    }
     page.heading("Resources");
     if (status.resources().isEmpty()) {
       page.add("  ", "  ", Line.of(Tone.FAINT, none()));
       return;
     }
-    shown(status.resources()).forEach(resource -> add(resource, "", ""));
+    others.forEach(resource -> add(resource, "", ""));
     table.onto(page, 2);
+  }
+
+  /** A VM's line stands for its volumes, unless they need attention. */
+  private static boolean isFolded(ResourceStatus top, List<ResourceStatus> vms) {
+    return top.vm().isPresent()
+        || (Health.of(top).compareTo(Health.BUSY) <= 0
+            && top.managed()
+            && top.failures().isEmpty()
+            && vms.stream()
+                .anyMatch(vm -> vm.vm().orElseThrow().ownResources().contains(top.id())));
+  }
+
+  private void vmsOnto(Page page, List<ResourceStatus> vms) {
+    Table lines = Table.of(5);
+    for (ResourceStatus vm : vms) {
+      lines.row(
+          Health.of(vm).mark().plus(" ").plus(Tone.STRONG, vm.id().value()),
+          state(vm),
+          vm.vm()
+              .flatMap(ResourceStatus.VmStatus::replication)
+              .map(ResourcesView::replication)
+              .orElse(Line.EMPTY),
+          status.backups().stream()
+              .filter(one ->
+                  one.subject().kind() == BackupSubject.SubjectKind.VM
+                      && one.subject().name().equals(vm.id().value()))
+              .findFirst()
+              .map(one ->
+                  Line.of(Tone.FAINT, "backup ").plus(new BackupAges(status.at()).backup(one)))
+              .orElse(Line.of(Tone.FAINT, "no backup")),
+          notes(vm));
+    }
+    lines.onto(page.heading("VMs"), 2);
+  }
+
+  private static Line replication(ResourceStatus.VmReplication disks) {
+    return switch (disks.state()) {
+      case IN_SYNC -> Line.of(disks.text());
+      case STOPPED, UNKNOWN -> Line.of(Tone.WARNING, "replication " + disks.text());
+      case RESYNCING, SINGLE_REPLICA, DEGRADED -> Line.of(Tone.WARNING, disks.text());
+    };
   }
 
   private String none() {

@@ -4,6 +4,7 @@ import ha.api.ClusterStatus;
 import ha.api.ClusterStatus.DownService;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.FailoverReadiness;
+import ha.api.ResourceStatus;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;
@@ -16,7 +17,9 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The status page: header, services that are down, problems, nodes, resources and the rest. */
 public final class StatusView {
@@ -63,7 +66,7 @@ public final class StatusView {
     }
     page.heading("Services down");
     Table table = new Table(Table.KEEP, Table.KEEP, 1, Table.KEEP);
-    for (DownService down : shown.down()) {
+    for (DownService down : withoutOwnVolumes(shown.down())) {
       String age =
           down.since()
               .map(since -> " for " + Times.rough(Duration.between(since, status.at())))
@@ -83,13 +86,33 @@ public final class StatusView {
     table.onto(page, 2);
   }
 
+  /** A VM and its volume are one outage. */
+  private List<DownService> withoutOwnVolumes(List<DownService> down) {
+    List<ResourceStatus> vms = status.vms();
+    Set<String> volumes =
+        vms.stream()
+            .filter(vm -> down.stream().anyMatch(one -> one.service().equals(vm.id())))
+            .flatMap(vm -> vm.vm().orElseThrow().ownResources().stream())
+            .flatMap(id -> status.resource(id).stream())
+            .flatMap(volume -> volume.instances().stream())
+            .map(instance -> instance.id().base())
+            .collect(Collectors.toSet());
+    return down.stream().filter(one -> !volumes.contains(one.service().base())).toList();
+  }
+
   private void header(Page page) {
     Line start = Line.of(Tone.STRONG, status.cluster() + "  ");
     Line rest = Line.of(" ".repeat(start.width()));
     List<Line> facts = new ArrayList<>();
     if (!status.down().isEmpty()) {
+      List<DownService> down = withoutOwnVolumes(status.down());
+      boolean onlyVms =
+          down.stream()
+              .allMatch(
+                  one -> status.resource(one.service()).flatMap(ResourceStatus::vm).isPresent());
       facts.add(
-          Line.of(Tone.BAD, "✖ " + Phrases.counted(status.down().size(), "service") + " down"));
+          Line.of(
+              Tone.BAD, "✖ " + Phrases.counted(down.size(), onlyVms ? "VM" : "service") + " down"));
     }
     facts.add(summary());
     if (status.maintenance() && summary().spans().getFirst().tone() == Tone.BAD) {

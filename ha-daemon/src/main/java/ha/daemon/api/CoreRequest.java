@@ -19,6 +19,7 @@ import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
 import ha.api.Refusal;
 import ha.api.RequestError;
+import ha.api.VolumeError;
 import ha.api.job.ImageList;
 import ha.daemon.api.config.ApplyHandler;
 import ha.daemon.api.config.MissingPrerequisites;
@@ -43,6 +44,7 @@ import ha.daemon.controller.plan.PlanInputs;
 import ha.model.NodeName;
 import ha.model.definition.AccessRole;
 import ha.model.definition.Definitions;
+import ha.model.job.Job;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
@@ -143,6 +145,17 @@ record CoreRequest<Q extends Record>(
     return new FenceView(view, naming(node).orElseThrow(() -> noNode(node))).checks(node);
   }
 
+  Job job(long id) throws Refusal {
+    return view.record().jobs().stream()
+        .filter(job -> job.id() == id)
+        .findFirst()
+        .orElseThrow(() ->
+            new Refusal(
+                VolumeError.NO_SUCH_JOB,
+                "job " + id + " does not exist or is no longer kept",
+                Fix.hactl("jobs")));
+  }
+
   ImageList images() {
     return view.definitions()
         .map(definitions -> new ImageLibrary(definitions, view.record()).list())
@@ -227,7 +240,7 @@ record CoreRequest<Q extends Record>(
     List<LedgerEntry> entries =
         new OperatorRequestHandler(view, definitions, author()).handle(order).entries();
     Plan plan = PlanSummaries.planAfter(entries, definitions, view, decider);
-    PlanSummary summary = PlanSummaries.of(plan, view);
+    PlanSummary summary = PlanSummaries.of(plan, view, Optional.of(order));
     SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(plan, view);
     List<String> warnings =
         order instanceof Order.StandbyOrder
@@ -244,7 +257,9 @@ record CoreRequest<Q extends Record>(
                   decider,
                   d ->
                       PlanSummaries.of(
-                          PlanSummaries.planAfter(entries, definitions, view, d), view));
+                          PlanSummaries.planAfter(entries, definitions, view, d),
+                          view,
+                          Optional.of(order)));
           return unmet.in(informed, Map.of()).withWarnings(warnings);
         });
   }

@@ -14,10 +14,13 @@ import ha.api.OpenApiDocument;
 import ha.api.Queries;
 import ha.api.RequestLimits;
 import ha.api.TokenSecret;
+import ha.api.UsageMessages.OfNodeHistory;
+import ha.api.UsageMessages.OfUsage;
 import ha.api.job.JobActionTexts;
 import ha.api.job.JobMessages.JobList;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.api.job.VmMessages.OfGuest;
+import ha.api.job.VmMessages.VmList;
 import ha.backup.BackupQueries;
 import ha.daemon.api.AuditAction.Effect;
 import ha.daemon.api.LocalHandlers.AlertCalls;
@@ -44,6 +47,7 @@ import ha.model.NodeName;
 import ha.model.definition.AccessRole;
 import ha.vm.query.VmQueries;
 import ha.vm.query.VmResizePlanner;
+import ha.vm.usage.UsageQueries;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,6 +61,7 @@ public final class Routes {
     addClusterRoutes();
     addNodeRoutes();
     addJobRoutes();
+    addOverviewRoutes();
     addConsoleRoutes();
   }
 
@@ -204,6 +209,27 @@ public final class Routes {
     add(Endpoints.NODE_BACKUP_CREDENTIALS, ADMIN)
         .socketOnly()
         .byNamedNode(BackupSetup.class, (s, c) -> s.accept(c.request()));
+  }
+
+  private static void addOverviewRoutes() {
+    add(Endpoints.JOB, VIEWER)
+        .byLeader(c -> c.job(c.request().id()))
+        .redactedBy(ViewerRedaction::of);
+    add(Endpoints.VMS, VIEWER).byLeader(c -> new VmList(new StatusBuilder(c.view()).build().vms()));
+    add(Endpoints.CHECK_MIGRATIONS, VIEWER)
+        .byLeader(c ->
+            c.request()
+                .check(new HistoryHandler(c.view()).outages(c.request().query(c.view().at()))))
+        .auditedAs(Effect.NONE);
+    add(Endpoints.USAGE, VIEWER).byReceiver(UsageQueries.class, (s, _) -> s.ofCluster());
+    add(Endpoints.VM_USAGE_HISTORY, VIEWER)
+        .byReceiver(UsageQueries.class, (s, c) -> s.historyOfVm(c.request()));
+    add(Endpoints.NODE_USAGE, VIEWER)
+        .byNamedNode(UsageQueries.class, (s, c) -> s.ofNode(c.request()))
+        .nodeFrom(OfUsage::node);
+    add(Endpoints.NODE_USAGE_HISTORY, VIEWER)
+        .byNamedNode(UsageQueries.class, (s, c) -> s.historyOfNode(c.request()))
+        .nodeFrom(OfNodeHistory::node);
   }
 
   private static void addConsoleRoutes() {

@@ -1,5 +1,6 @@
 package ha.daemon.api;
 
+import ha.agents.guest.ConfiguredVm;
 import ha.api.ApiError;
 import ha.api.ConsoleMessages.ConsoleSetting;
 import ha.api.ConsoleMessages.ConsoleSwitch;
@@ -10,10 +11,13 @@ import ha.api.ConsoleMessages.TokenRevocation;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.TokenSecret;
+import ha.api.VmErrors;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.CallResult;
 import ha.daemon.call.DaemonError;
 import ha.model.Formats;
+import ha.model.ResourceId;
+import ha.model.definition.AccessRole;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ApiToken;
 import ha.model.ledger.ConsoleAccess;
@@ -70,6 +74,7 @@ record TokenHandler(ApiView view) {
         "'id' must be the 8 characters after the secret's prefix, and 'hash' must be the secret's"
             + " SHA-256 hash in lowercase hexadecimal");
     require(request.until().isAfter(view.at()), "the token's expiry time must be in the future");
+    checkVms(request);
     Optional<ApiToken> former = access.named(name);
     if (former.filter(token -> !token.hasExpired(view.at())).isPresent()) {
       throw new Refusal(
@@ -94,8 +99,22 @@ record TokenHandler(ApiView view) {
             view.at(),
             request.until(),
             author,
-            request.reason());
+            request.reason(),
+            request.vms());
     return commit(new ConsoleChange.AddToken(token), author, request.reason(), TokenInfo.of(token));
+  }
+
+  private void checkVms(TokenCreation request) throws Refusal {
+    for (ResourceId vm : request.vms()) {
+      if (view.format() < Formats.VM_TOKENS) {
+        throw new Refusal(ApiError.upgradeRequired("a token cannot be limited to VMs"));
+      } else if (ConfiguredVm.named(view.requireLeader(), vm).isEmpty()) {
+        throw new Refusal(VmErrors.notFound(vm));
+      }
+      require(
+          request.role() == AccessRole.VIEWER,
+          "a token for named VMs cannot have the operator or admin role");
+    }
   }
 
   CallResult revoke(TokenRevocation request, String author) throws Refusal {

@@ -176,7 +176,7 @@ public final class ApiHttpHandler {
   void refuse(ApiReply reply, Request request, Response response, Callback callback) {
     if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
       // An early answer would reset the stream, and some clients then discard the answer.
-      drain(request, timeouts.body(), () -> send(reply, response, callback));
+      drain(request, DRAIN_TIME, () -> send(reply, response, callback));
       return;
     }
     response.getHeaders().put(HttpFields.CONNECTION_CLOSE);

@@ -9,16 +9,19 @@ import ha.api.ConsoleSession;
 import ha.api.Endpoints;
 import ha.api.Here;
 import ha.api.Refusal;
+import ha.api.RequestLimits;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.DaemonError;
 import ha.daemon.http.SerialConsoles.ConsoleKind;
 import ha.daemon.http.SerialConsoles.SerialCaller;
 import ha.daemon.http.Sessions.Pass;
+import ha.model.ResourceId;
 import ha.model.key.Spelling;
 import ha.model.ledger.ApiToken;
 import ha.model.message.Fix;
 import ha.vm.image.ImageFiles;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -132,7 +135,7 @@ final class ConsoleHandler extends Handler.Abstract {
     Optional<Pass> session = session(request);
     // A session takes precedence, because a proxy may add an Authorization header of its own.
     Optional<String> bearer = bearer(request).filter(_ -> session.isEmpty());
-    if (isForeign(request, route, bearer.isPresent())) {
+    if (isForeign(request, route, session.isPresent())) {
       answer(foreign(browser, request.getMethod() + " " + path, session), response, callback);
     } else if (route.equals(Optional.of(ConsoleRoute.LOG_IN))) {
       answer(logIn(request, browser, response), response, callback);
@@ -141,13 +144,39 @@ final class ConsoleHandler extends Handler.Abstract {
         Pass pass = session.isPresent() ? session.get() : authenticate(bearer, browser);
         route.ifPresentOrElse(
             own -> serve(own, browser, pass, request, response, callback),
-            () -> api.take(request, caller(browser, pass), response, callback));
+            () -> serveApi(browser, pass, request, response, callback));
       } catch (Refusal e) {
         api.take(
             request, CompletableFuture.failedFuture(challenge(e, response)), response, callback);
       }
     }
     return true;
+  }
+
+  private void serveApi(
+      String browser, Pass session, Request request, Response response, Callback callback) {
+    limited(browser, session)
+        .ifPresentOrElse(
+            token ->
+                answer(
+                    ApiHttpHandler.body(request, RequestLimits.SMALL_BYTES)
+                        .thenComposeAsync(
+                            body ->
+                                token.answer(
+                                    request.getMethod(),
+                                    Request.getPathInContext(request),
+                                    new String(body, StandardCharsets.UTF_8)),
+                            threads),
+                    response,
+                    callback),
+            () -> api.take(request, caller(browser, session), response, callback));
+  }
+
+  private Optional<VmTokenRequests> limited(String browser, Pass session) {
+    return sessions
+        .token(session)
+        .filter(token -> !token.vms().isEmpty())
+        .map(token -> new VmTokenRequests(backend, tokenCaller(browser, session), token.vms()));
   }
 
   private void serve(
@@ -164,7 +193,8 @@ final class ConsoleHandler extends Handler.Abstract {
               looking(browser, session).thenApply(call -> who(call, session)), response, callback);
       case LOG_OUT -> answer(logOut(browser, session, response), response, callback);
       case EVENTS -> stream(browser, session, response, callback);
-      case UPLOAD_IMAGE -> uploads.take(request, caller(browser, session), response, callback);
+      case UPLOAD_IMAGE ->
+          uploads.take(request, () -> caller(browser, session), response, callback);
       case SERIAL, SCREEN ->
           sendFailure(
               serialCaller(browser, session)
@@ -253,7 +283,7 @@ final class ConsoleHandler extends Handler.Abstract {
         session.user() + "@" + backend.node(),
         Optional.of(List.of()),
         Optional.of(browser),
-        sessions.token(session).map(ApiToken::role));
+        sessions.token(session).flatMap(ApiToken::clusterRole));
   }
 
   private CompletableFuture<HttpCaller> caller(String browser, Pass session) {
@@ -277,13 +307,17 @@ final class ConsoleHandler extends Handler.Abstract {
   }
 
   private CompletableFuture<SerialCaller> serialCaller(String browser, Pass session) {
-    BooleanSupplier stillAdmin =
+    Optional<VmTokenRequests> token = limited(browser, session);
+    BooleanSupplier stillAllowed =
         () ->
             looking(browser, session)
-                .thenApply(call -> sessions.goesOn(session) && backend.adminRefusal(call).isEmpty())
+                .thenApply(call ->
+                    sessions.goesOn(session)
+                        && (token.isPresent() || backend.adminRefusal(call).isEmpty()))
                 .exceptionally(_ -> false)
                 .join();
-    return looking(browser, session).thenApply(call -> new SerialCaller(session, call, stillAdmin));
+    return looking(browser, session)
+        .thenApply(call -> new SerialCaller(session, call, token, stillAllowed));
   }
 
   private ApiCall ofNobody(String browser) {
@@ -292,10 +326,11 @@ final class ConsoleHandler extends Handler.Abstract {
   }
 
   /** SameSite cookies are not enough, because other ports of this host are the same site. */
-  private static boolean isForeign(Request request, Optional<ConsoleRoute> route, boolean bearer) {
+  private static boolean isForeign(
+      Request request, Optional<ConsoleRoute> route, boolean hasCookie) {
     String site = Objects.requireNonNullElse(request.getHeaders().get("Sec-Fetch-Site"), "none");
     boolean marked =
-        bearer
+        !hasCookie
             || "1".equals(request.getHeaders().get(HEADER))
             || route.filter(UNMARKED::contains).isPresent();
     return !marked || !(site.equals("same-origin") || site.equals("none"));
@@ -332,7 +367,8 @@ final class ConsoleHandler extends Handler.Abstract {
                   .thenApply(call -> {
                     backend
                         .audit()
-                        .atTheDoor(call, "log in", backend.refusal(call).map(ApiError::message));
+                        .atTheDoor(
+                            call, "log in", loginRefusal(call, session).map(ApiError::message));
                     return who(call, session);
                   });
             },
@@ -382,15 +418,21 @@ final class ConsoleHandler extends Handler.Abstract {
             .build());
   }
 
+  /** A valid token needs no role to log in. */
+  private Optional<ApiError> loginRefusal(ApiCall call, Pass session) {
+    return backend.refusal(call).filter(_ -> sessions.token(session).isEmpty());
+  }
+
   private ApiReply who(ApiCall call, Pass session) {
     Optional<Instant> expires = sessions.token(session).map(ApiToken::expires);
     String cluster = backend.definitions().get().cluster().name();
     String role = backend.role(call).map(Spelling::of).orElse("");
-    return backend
-        .refusal(call)
+    List<ResourceId> vms = sessions.token(session).map(ApiToken::vms).orElse(List.of());
+    return loginRefusal(call, session)
         .map(ApiReply::failed)
         .orElseGet(() ->
-            ApiReply.ok(new ConsoleSession(call.user(), role, backend.node(), cluster, expires)));
+            ApiReply.ok(
+                new ConsoleSession(call.user(), role, backend.node(), cluster, expires, vms)));
   }
 
   private void stream(String browser, Pass session, Response response, Callback callback) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -34,6 +35,7 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
   /** Apple's systems refuse a certificate that lasts longer than 825 days. */
   private static final Duration LIFETIME = Duration.ofDays(800);
 
+  private static final long MIN_FREE_BYTES = 1 << 20;
   private static final Duration RENEWED_BEFORE = Duration.ofDays(7);
 
   /** The type of a subject alternative name (RFC 5280, 4.2.1.6). */
@@ -44,21 +46,34 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
    *
    * @throws IOException with the file name and a remedy
    */
-  ServerCertificate certificate() throws IOException {
+  ServerCertificate certificate(List<String> links) throws IOException {
     if (config.certificate().isPresent()) {
       Path file = config.certificate().get();
       return read(file, config.key().orElse(file));
     }
-    if (Files.exists(own)) {
-      ServerCertificate kept = read(own, own);
+    List<String> hosts =
+        new ArrayList<>(List.of(node.value(), machine(), "localhost", "127.0.0.1"));
+    hosts.addAll(links);
+    Optional.of(config.address().getAddress())
+        .filter(bound -> !bound.isAnyLocalAddress())
+        .ifPresent(bound -> hosts.add(bound.getHostAddress()));
+    Optional<ServerCertificate> former =
+        Files.exists(own) ? Optional.of(read(own, own)) : Optional.empty();
+    if (former.isPresent()) {
+      ServerCertificate kept = former.get();
       Instant end = kept.certificate().getNotAfter().toInstant();
       // A certificate that was created while the clock was ahead is not valid yet.
       boolean valid = !kept.certificate().getNotBefore().toInstant().isAfter(Instant.now());
-      if (valid && Instant.now().plus(RENEWED_BEFORE).isBefore(end)) {
+      if (valid
+          && Instant.now().plus(RENEWED_BEFORE).isBefore(end)
+          // A full disk must not lock the user out because of a missing name.
+          && (kept.covers(hosts) || own.toFile().getUsableSpace() < MIN_FREE_BYTES)) {
         return kept;
       }
     }
-    ServerCertificate made = ServerCertificate.create("had on " + node, LIFETIME);
+    // A change of these causes no renewal, because virtual IPs come and go.
+    ownAddresses().forEach(address -> hosts.add(address.getHostAddress()));
+    ServerCertificate made = ServerCertificate.create("had on " + node, LIFETIME, hosts, former);
     PrivateFiles.replaceForGood(own, made.pem().getBytes(StandardCharsets.US_ASCII));
     return made;
   }
@@ -127,7 +142,11 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
     }
   }
 
-  private static Optional<String> name(ServerCertificate shown) {
+  /** Only the names of a configured certificate are known to be in the DNS. */
+  private Optional<String> name(ServerCertificate shown) {
+    if (config.certificate().isEmpty()) {
+      return Optional.empty();
+    }
     try {
       return Stream.ofNullable(shown.certificate().getSubjectAlternativeNames())
           .flatMap(Collection::stream)

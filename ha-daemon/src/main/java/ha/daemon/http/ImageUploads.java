@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -60,14 +61,18 @@ final class ImageUploads {
 
   /** Reads the body only after a dry run of the job has been accepted. */
   void take(
-      Request request, CompletableFuture<HttpCaller> caller, Response response, Callback callback) {
+      Request request,
+      Supplier<CompletableFuture<HttpCaller>> caller,
+      Response response,
+      Callback callback) {
     var _ =
         caller
+            .get()
             .thenCompose(who ->
                 start(request, who, Optional.empty())
                     .thenCompose(check ->
                         check.succeeded()
-                            ? receiveOnOwnThread(request, who)
+                            ? receiveOnOwnThread(request, () -> caller.get().join())
                             : CompletableFuture.completedFuture(check)))
             .exceptionally(ApiHttpHandler::failed)
             .thenAccept(reply -> {
@@ -107,7 +112,8 @@ final class ImageUploads {
         .orTimeout(ApiHttpHandler.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private CompletableFuture<ApiReply> receiveOnOwnThread(Request request, HttpCaller caller) {
+  private CompletableFuture<ApiReply> receiveOnOwnThread(
+      Request request, Supplier<HttpCaller> caller) {
     if (!slots.tryAcquire()) {
       return CompletableFuture.completedFuture(
           ApiReply.failed(
@@ -121,21 +127,24 @@ final class ImageUploads {
         .whenComplete((_, _) -> slots.release());
   }
 
-  private ApiReply receive(Request request, HttpCaller caller) {
+  private ApiReply receive(Request request, Supplier<HttpCaller> caller) {
     String fileId = ImageFiles.fileId(UUID.randomUUID().toString());
     try {
       try (ImageFiles.IncomingFile file = files.create(fileId, request.getLength())) {
         copy(request, file);
         file.complete();
       }
+      // The token may have been revoked in the meantime.
       ApiReply reply =
-          start(request, caller, Optional.of(fileId)).exceptionally(ApiHttpHandler::failed).join();
+          start(request, caller.get(), Optional.of(fileId))
+              .exceptionally(ApiHttpHandler::failed)
+              .join();
       if (!reply.succeeded()) {
         files.discard(fileId);
       }
       return reply;
     } catch (IOException e) {
-      LOG.warn("an upload by {} failed: {}", caller.author(), e.getMessage());
+      LOG.warn("an upload by {} failed: {}", caller.get().author(), e.getMessage());
       return ApiReply.failed(
           VolumeError.IMAGE_UPLOAD_FAILED,
           "the upload to %s failed, and nothing was stored: %s".formatted(node, e.getMessage()),

@@ -65,9 +65,13 @@ final class SerialConsoles {
    * A logged-in caller.
    *
    * @param call the caller's identity
-   * @param stillAdmin checks the session and the role again; it may block
+   * @param stillAllowed checks the session and the role again; it may block
    */
-  record SerialCaller(Sessions.Pass session, ApiCall call, BooleanSupplier stillAdmin) {}
+  record SerialCaller(
+      Sessions.Pass session,
+      ApiCall call,
+      Optional<VmTokenRequests> limited,
+      BooleanSupplier stillAllowed) {}
 
   /** The two ways into a guest. Both are byte streams, and a screen's bytes are VNC's. */
   enum ConsoleKind {
@@ -112,7 +116,13 @@ final class SerialConsoles {
           backend.audit().recordFailure(caller.call(), "open " + kind.text + " vm=" + vm, reply);
           ApiHttpHandler.send(reply, response, callback);
         };
-    Optional<ApiError> refusal = backend.adminRefusal(caller.call());
+    Optional<ApiError> refusal =
+        caller.limited().isEmpty()
+            ? backend.adminRefusal(caller.call())
+            : caller
+                .limited()
+                .filter(token -> token.vms().stream().noneMatch(own -> own.value().equals(vm)))
+                .map(VmTokenRequests::refusal);
     if (refusal.isPresent() || !capacity.tryAcquire()) {
       fail.accept(ApiReply.failed(refusal.orElseGet(this::tooMany)));
       return;
@@ -149,7 +159,7 @@ final class SerialConsoles {
     String subject = key.kind().text + " vm=" + name + " node=" + node;
     backend.audit().recordChange(caller.call(), "open " + subject, "");
     try {
-      SerialEnd end = stream.run(node, heartbeat, caller.stillAdmin(), callback);
+      SerialEnd end = stream.run(node, heartbeat, caller.stillAllowed(), callback);
       backend.audit().recordChange(caller.call(), "close " + subject, end.text);
     } finally {
       streams.remove(key, stream);
@@ -207,7 +217,11 @@ final class SerialConsoles {
   }
 
   private ApiReply write(SerialCaller caller, String id, byte[] keys) {
-    Optional<ApiReply> refusal = backend.adminRefusal(caller.call()).map(ApiReply::failed);
+    Optional<ApiReply> refusal =
+        backend
+            .adminRefusal(caller.call())
+            .filter(_ -> caller.limited().isEmpty())
+            .map(ApiReply::failed);
     if (refusal.isPresent()) {
       backend.audit().recordFailure(caller.call(), "VM console input", refusal.get());
       return refusal.get();

@@ -121,7 +121,14 @@ public final class WebConsole implements AutoCloseable {
             .toList();
     String fingerprint = open.map(now -> ConsoleIdentity.fingerprint(now.certificate())).orElse("");
     String problem = config.opening() == NodeConfig.Opening.NEVER ? NEVER : lastTrouble;
-    return ApiReply.ok(new NodeConsole(backend.node(), enabled, urls, fingerprint, problem));
+    return ApiReply.ok(
+        new NodeConsole(
+            backend.node(),
+            enabled,
+            urls,
+            fingerprint,
+            problem,
+            open.map(now -> now.certificate().publicPem())));
   }
 
   private ApiReply link(ApiCall call) {
@@ -199,7 +206,7 @@ public final class WebConsole implements AutoCloseable {
 
   /** Opens the port if necessary, and loads the current certificate. */
   private Open opened() throws IOException {
-    ServerCertificate certificate = identity.certificate();
+    ServerCertificate certificate = identity.certificate(ownLinks());
     if (open.isEmpty()) {
       ConsoleServer server =
           ConsoleServer.open(config.address(), certificate, backend, sessions, beat, serial);

@@ -14,6 +14,7 @@ import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.ledger.ConsoleAccess;
 import ha.model.system.PrivateFiles;
+import ha.model.yaml.HostName;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.YamlReader;
 import ha.posix.PtyProcess;
@@ -65,7 +66,15 @@ abstract class ConsoleScene {
 
   private static ServerCertificate certificate() {
     try {
-      return ServerCertificate.create("localhost", Duration.ofDays(30));
+      return ServerCertificate.create(
+          "localhost",
+          Duration.ofDays(30),
+          List.of(
+              "localhost",
+              "127.0.0.1",
+              "alice",
+              HostName.read().map(HostName::value).orElse("alice")),
+          Optional.empty());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -43,6 +43,8 @@ final class ImageUploadsTest {
       new Server(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
   private final List<JobMessages.JobRequest> requests = new CopyOnWriteArrayList<>();
   private volatile Predicate<JobMessages.JobRequest> accepted = _ -> true;
+  private volatile HttpCaller caller =
+      new HttpCaller("root@alice", Optional.empty(), Optional.empty());
   @TempDir private Path directory;
 
   @AfterEach
@@ -103,6 +105,18 @@ final class ImageUploadsTest {
     assertThat(sizes()).isEmpty();
   }
 
+  @Test
+  void aCallerWhoLosesTheRoleDuringTheUploadStartsNoJob() throws Exception {
+    start(0);
+    try (Socket socket = begin("name=a.iso", 1)) {
+      await().atMost(Duration.ofMinutes(1)).until(() -> !sizes().isEmpty());
+      caller = new HttpCaller("token:anna@alice", Optional.of(List.of()), Optional.empty());
+      socket.getOutputStream().write(0);
+      assertThat(answer(socket)).startsWith("HTTP/1.1 403");
+    }
+    assertThat(sizes()).isEmpty();
+  }
+
   private ImageFiles start(long reservedBytes) throws Exception {
     ImageFiles files = new ImageFiles(directory, reservedBytes);
     ImageUploads uploads =
@@ -111,12 +125,12 @@ final class ImageUploadsTest {
             this::loop,
             new ApiHttpHandler(this::loop, ApiHttpHandler.PATIENCE, Runnable::run),
             files);
-    HttpCaller caller = new HttpCaller("root@alice", Optional.empty(), Optional.empty());
     server.setHandler(
         new Handler.Abstract() {
           @Override
           public boolean handle(Request request, Response response, Callback callback) {
-            uploads.take(request, CompletableFuture.completedFuture(caller), response, callback);
+            uploads.take(
+                request, () -> CompletableFuture.completedFuture(caller), response, callback);
             return true;
           }
         });
@@ -128,7 +142,7 @@ final class ImageUploadsTest {
     JobMessages.JobRequest request = call.read(JobMessages.JobRequest.class);
     requests.add(request);
     return CompletableFuture.completedFuture(
-        accepted.test(request)
+        accepted.test(request) && call.groups().isEmpty()
             ? ApiReply.ok(new JobMessages.JobAnswer(Optional.empty(), "", List.of()))
             : ApiReply.failed(Kind.DENIED, RequestError.PERMISSION_DENIED, "you are not an admin"));
   }

@@ -3,10 +3,19 @@ package ha.daemon.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ha.api.ConsoleLink;
+import ha.api.Endpoints;
+import ha.api.TokenSecret;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.http.SerialConsoles.PtyLauncher;
+import ha.model.ResourceId;
+import ha.model.definition.AccessRole;
 import ha.model.json.Json;
+import ha.model.ledger.ApiToken;
+import ha.model.ledger.ConsoleAccess;
+import ha.model.ledger.ConsoleChange;
+import ha.model.ledger.LedgerEntry;
 import ha.model.yaml.YamlReader;
 import ha.posix.PtyProcess;
 import java.io.BufferedReader;
@@ -14,6 +23,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -66,7 +77,8 @@ final class SerialConsolesTest extends ConsoleScene {
 
   @Override
   CompletableFuture<ApiReply> answer(ApiCall call) {
-    return CompletableFuture.completedFuture(VmStatuses.running(node, VMS));
+    return CompletableFuture.completedFuture(
+        backend.refusal(call).map(ApiReply::failed).orElse(VmStatuses.running(node, VMS)));
   }
 
   @Override
@@ -134,6 +146,49 @@ final class SerialConsolesTest extends ConsoleScene {
 
   private static String refusal(Browser browser, String vm) {
     return browser.send("POST", "/v1/vms/serial?vm=" + vm, "").body();
+  }
+
+  @Test
+  void aVmTokenReachesOnlyItsOwnScreenAndPowerButtons() {
+    TokenSecret secret = TokenSecret.generate();
+    var token =
+        new ApiToken(
+            "anna",
+            AccessRole.VIEWER,
+            secret.id(),
+            secret.hash(),
+            now,
+            now.plusSeconds(600),
+            "",
+            "",
+            List.of(new ResourceId("vm1")));
+    access =
+        access.after(
+            new LedgerEntry.ConsoleChanged(now, new ConsoleChange.AddToken(token), "", ""));
+    Browser anna =
+        new Browser(
+            URI.create(loginLink().read(ConsoleLink.class).link()).resolve("#" + secret.text()));
+    assertThat(anna.logIn().statusCode()).isEqualTo(200);
+    String order = "{\"order\":{\"type\":\"%s\",\"resource\":\"%s\",\"reason\":\"\"}}";
+
+    assertThat(
+            Stream.of(
+                order.formatted("RestartOrder", "vm1"),
+                order.formatted("RestartOrder", "vm2"),
+                order.formatted("MigrateOrder", "vm1")))
+        .map(body -> anna.send("POST", "/v1/orders", body).statusCode())
+        .containsExactly(200, 403, 403);
+    assertThat(Endpoints.ALL)
+        .filteredOn(one -> anna.send(one.method().name(), one.path(), "").statusCode() != 403)
+        .containsExactly(Endpoints.STATUS, Endpoints.ORDER);
+    assertThat(anna.send("GET", "/v1/status", "").body()).doesNotContain("vm2");
+    assertThat(anna.status("/v1/events")).isEqualTo(403);
+    assertThat(refusal(anna, "vm2")).contains("permission-denied");
+    SerialTab tab = new SerialTab(anna, "screen", "vm1");
+    tab.type("x");
+    assertThat(tab.readUntil("x")).isEqualTo("x");
+    access = ConsoleAccess.NONE;
+    tab.awaitExit();
   }
 
   @Test

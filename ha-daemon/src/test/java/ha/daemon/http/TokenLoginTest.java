@@ -11,6 +11,7 @@ import ha.api.Endpoints;
 import ha.api.Refusal;
 import ha.api.TokenSecret;
 import ha.daemon.api.Routes;
+import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
 import ha.model.ledger.ApiToken;
@@ -49,12 +50,20 @@ final class TokenLoginTest extends ConsoleScene {
     return console.description().read(NodeConsole.class);
   }
 
-  private String create(String name, AccessRole role) {
+  private String create(String name, AccessRole role, ResourceId... vms) {
     TokenSecret secret = TokenSecret.generate();
     change(
         new ConsoleChange.AddToken(
             new ApiToken(
-                name, role, secret.id(), secret.hash(), now, now.plus(LIFE), "root@alice", "")));
+                name,
+                role,
+                secret.id(),
+                secret.hash(),
+                now,
+                now.plus(LIFE),
+                "root@alice",
+                "",
+                List.of(vms))));
     return secret.text();
   }
 
@@ -280,5 +289,12 @@ final class TokenLoginTest extends ConsoleScene {
     console = console(NodeConfig.Opening.NEVER, Optional.empty());
     assertThat(state().urls()).isEmpty();
     assertThat(state().problem()).contains("console: never");
+  }
+
+  @Test
+  void aScriptWithoutATokenIsAskedToLogIn() {
+    Browser script = new Browser(start);
+
+    assertThat(script.send(script.bare("/v1/status")).statusCode()).isEqualTo(401);
   }
 }

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
  * node is not declared lost because of swapping or CPU load.
  *
  * <p>Real-time priority for the whole JVM, including its compiler threads, would starve the
- * programs that the daemon starts (see docs/concepts/performance.md). Child threads and processes
- * do not inherit the priority.
+ * programs that the daemon starts (see docs/development/measurements.md). Child threads and
+ * processes do not inherit the priority.
  */
 public final class RealTimePriority {
   private static final int MCL_CURRENT = 1;

@@ -20,9 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Measures what docs/concepts/performance.md states of fencing: run with the module's test class
- * path; arguments choose from {@code off}, {@code sim}, {@code slow}, {@code dead}, {@code faults},
- * {@code loss}, {@code agents} (default: all).
+ * Measures what docs/development/measurements.md states of fencing: run with the module's test
+ * class path; arguments choose from {@code off}, {@code sim}, {@code slow}, {@code dead}, {@code
+ * faults}, {@code loss}, {@code agents} (default: all).
  */
 final class Figures {
   private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A small version of the loss table in docs/concepts/performance.md, which {@link Figures}
+ * A small version of the loss table in docs/development/measurements.md, which {@link Figures}
  * measures.
  */
 class LossTest {

@@ -11,6 +11,7 @@ import ha.model.MonoTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -73,6 +74,30 @@ public final class HostView {
                 .map(DomainStats::counters)
                 .filter(counters ->
                     counters.cpuMillis().isPresent() && counters.writtenBytes().isPresent()));
+  }
+
+  /** The counters in the monitors' last reading, by domain. The reading may be old. */
+  public Map<String, VmSample> xenSamples() {
+    Map<String, VmSample> all = new TreeMap<>();
+    xen.lastOfAnyAge()
+        .ifPresent(reading ->
+            reading
+                .value()
+                .orElse(List.of())
+                .forEach(domain ->
+                    all.put(domain.name(), new VmSample(domain.counters(), reading.at()))));
+    return all;
+  }
+
+  /** Like {@link #xenSamples}. */
+  public Optional<VmSample> lastLibvirtSample(LibvirtDriver driver, String name) {
+    return libvirt(driver)
+        .lastOfAnyAge()
+        .flatMap(reading ->
+            reading
+                .value()
+                .map(all -> all.get(name))
+                .map(stats -> new VmSample(stats.counters(), reading.at())));
   }
 
   /** Callers compute rates, so each sample must be newer than the previous one. */

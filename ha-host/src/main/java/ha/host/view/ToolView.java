@@ -217,6 +217,11 @@ public final class ToolView<T> {
                 && clock.now().before(reading.began().plus(MAX_AGE)));
   }
 
+  /** For statistics only, because the reading can have any age. Empty if nothing is watched. */
+  synchronized Optional<Reading<T>> lastOfAnyAge() {
+    return Optional.ofNullable(last).filter(_ -> !subscribers.isEmpty());
+  }
+
   private static Command command(List<String> words) {
     return Command.of(words, ToolEnvironment.VARIABLES).forParsing();
   }

@@ -11,6 +11,10 @@ public record XenInfo(String text) {
     return ToolText.number(text, "total_memory");
   }
 
+  public Optional<Long> cpus() {
+    return ToolText.number(text, "nr_cpus");
+  }
+
   public Optional<Long> freeMib() {
     return ToolText.number(text, "free_memory");
   }

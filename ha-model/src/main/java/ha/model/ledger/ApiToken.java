@@ -1,7 +1,11 @@
 package ha.model.ledger;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A credential for the web console and its API. The cluster knows only the hash of its secret.
@@ -9,6 +13,8 @@ import java.time.Instant;
  * @param id the first characters of the secret, by which a login attempt finds its token
  * @param hash the SHA-256 hash of the whole secret, in hexadecimal
  * @param author the user who created it
+ * @param vms if not empty, the token has no role, and can only use the screens and the power
+ *     buttons of these VMs
  */
 public record ApiToken(
     String name,
@@ -18,7 +24,17 @@ public record ApiToken(
     Instant created,
     Instant expires,
     String author,
-    String reason) {
+    String reason,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ResourceId> vms) {
+  public ApiToken {
+    vms = List.copyOf(vms);
+  }
+
+  /** Empty for a token that is limited to VMs. */
+  public Optional<AccessRole> clusterRole() {
+    return Optional.of(role).filter(_ -> vms.isEmpty());
+  }
+
   public boolean hasExpired(Instant now) {
     return !now.isBefore(expires);
   }

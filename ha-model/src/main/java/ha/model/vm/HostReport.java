@@ -1,7 +1,10 @@
 package ha.model.vm;
 
+import ha.model.ResourceId;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The node attributes in which a node reports on its hypervisor. They are absent if unknown. */
 public final class HostReport {
@@ -26,5 +29,27 @@ public final class HostReport {
     return Optional.ofNullable(attributes.get(MEMORY))
         .filter(text -> text.matches("\\d{1,12}"))
         .map(Long::valueOf);
+  }
+
+  /** The node attribute that reports how much of a capacity a resource needs. */
+  public static String utilization(String kind, ResourceId resource) {
+    return "utilization-" + kind + "-" + resource.base();
+  }
+
+  /** The largest need that any node reports. */
+  public static OptionalLong largestNeed(
+      String kind, ResourceId resource, Collection<? extends Map<String, String>> attributes) {
+    String name = utilization(kind, resource);
+    return attributes.stream()
+        .map(all -> all.getOrDefault(name, ""))
+        .filter(text -> text.matches("[0-9]{1,18}"))
+        .mapToLong(Long::parseLong)
+        .max();
+  }
+
+  /** A VM's memory in bytes. */
+  public static Optional<Long> memoryOf(
+      ResourceId vm, Collection<? extends Map<String, String>> attributes) {
+    return largestNeed("memory", vm, attributes).stream().boxed().findFirst();
   }
 }

@@ -48,6 +48,7 @@ public record VmSpec(
   public static final String BOOT = "boot";
   public static final String CDROM = "cdrom";
   public static final String DESCRIPTION = "description";
+  public static final String START_ON = "start-on";
   public static final String RAW = "raw";
   public static final String OS = "os";
   public static final String FIRMWARE = "firmware";

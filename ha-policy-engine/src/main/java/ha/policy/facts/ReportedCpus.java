@@ -1,6 +1,7 @@
 package ha.policy.facts;
 
 import ha.model.ResourceId;
+import ha.model.vm.HostReport;
 import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -19,6 +20,6 @@ public final class ReportedCpus {
    */
   public static OptionalLong of(
       ResourceId resource, Collection<? extends Map<String, String>> attributes) {
-    return ReportedMemory.largest(KIND, resource, attributes);
+    return HostReport.largestNeed(KIND, resource, attributes);
   }
 }

@@ -1,6 +1,7 @@
 package ha.policy.facts;
 
 import ha.model.ResourceId;
+import ha.model.vm.HostReport;
 import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -34,7 +35,7 @@ public final class ReportedMemory {
     if (capacities.isEmpty()) {
       return OptionalLong.empty();
     }
-    OptionalLong told = largest(KIND, resource, attributes);
+    OptionalLong told = HostReport.largestNeed(KIND, resource, attributes);
     OptionalLong least = capacities.stream().mapToLong(Long::longValue).min();
     if (told.isEmpty() || least.isEmpty()) {
       return OptionalLong.empty();
@@ -42,20 +43,5 @@ public final class ReportedMemory {
     return least.getAsLong() >= MIN_IN_BYTES
         ? told
         : OptionalLong.of(Math.ceilDiv(told.getAsLong(), MEBIBYTE));
-  }
-
-  static OptionalLong largest(
-      String kind, ResourceId resource, Collection<? extends Map<String, String>> attributes) {
-    String name = attribute(kind, resource);
-    return attributes.stream()
-        .map(all -> all.getOrDefault(name, ""))
-        .filter(text -> text.matches("[0-9]{1,18}"))
-        .mapToLong(Long::parseLong)
-        .max();
-  }
-
-  /** The node attribute that reports how much of a capacity a resource needs. */
-  public static String attribute(String kind, ResourceId resource) {
-    return "utilization-" + kind + "-" + resource.base();
   }
 }

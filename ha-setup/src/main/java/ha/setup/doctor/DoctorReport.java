@@ -88,7 +88,10 @@ public record DoctorReport(
             .formatted(
                 state,
                 facts.status().cluster(),
-                counts(all),
+                counts(
+                    FindingGroup.of(all, checked).stream()
+                        .map(group -> group.findings().getFirst())
+                        .toList()),
                 ignored.isEmpty() ? "" : "; " + ignored.size() + " ignored",
                 checked.size(),
                 Phrases.counted(facts.status().nodes().size(), "node"));

@@ -20,6 +20,7 @@ import ha.model.hardware.HardwareSettings;
 import ha.model.hardware.SensorReading;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterUplinks;
+import ha.model.vm.HostReport;
 import ha.model.vm.UplinkReport;
 import ha.policy.Scheduler;
 import ha.policy.facts.ReportedMemory;
@@ -54,7 +55,7 @@ final class SimulatedEvacuation {
         // The real agents report the memory of their VMs.
         daemon.deliver(
             new CoreEvent.AttributeSet(
-                ReportedMemory.attribute(ReportedMemory.KIND, new ResourceId(vm.user())),
+                HostReport.utilization(ReportedMemory.KIND, new ResourceId(vm.user())),
                 Optional.of(Long.toString(1L << 30))));
       }
       daemon.later(INTERVAL, evacuation::check);

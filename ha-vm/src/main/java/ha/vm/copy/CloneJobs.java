@@ -39,6 +39,7 @@ import ha.storage.plan.Preflight;
 import ha.storage.plan.VolumeJobs;
 import ha.vm.InvalidVmException;
 import ha.vm.RestoredVm;
+import ha.vm.job.NewVmPlacement;
 import ha.vm.job.VmEntry;
 import ha.vm.job.VmJobs;
 import ha.vm.job.VmResource;
@@ -187,6 +188,7 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
     source.steps().ifPresent(snapshot -> job.add(snapshot.delete()));
     job.undoneBy(undo).add(disks.completion()).byLeader(JobAction.RECORD_VM);
     boolean start = starts(request, copy.withSameAddress(spec), volume.seed().isPresent());
+    new NewVmPlacement(draft.context(), vm, volume.nodes()).check(start);
     if (start) {
       job.byLeader(JobAction.WAIT_UNTIL_VM_STARTED);
     }

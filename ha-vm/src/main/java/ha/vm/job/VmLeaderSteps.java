@@ -74,6 +74,9 @@ public final class VmLeaderSteps {
       ManagedVolume ready = volume.withComplete(true);
       entries.add(context.recorded(ready));
       entries.addAll(context.defines(name) ? List.of() : initialRole());
+      if (job.plan().vm().orElseThrow().start()) {
+        new NewVmPlacement(context, vm, volume.nodes()).move(job).ifPresent(entries::add);
+      }
     } else if (!volume.equals(current)) {
       entries.add(context.recorded(volume));
     }

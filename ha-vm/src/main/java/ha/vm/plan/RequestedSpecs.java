@@ -118,6 +118,7 @@ public final class RequestedSpecs {
   private static void refuseCreationKeys(CreateVm request) throws Refusal {
     for (String key : request.settings().keySet()) {
       if (group(key).effect() == VmKeyGroup.ChangeEffect.CREATION
+          && !key.equals(VmSpec.START_ON)
           && !isFurtherImage(request, key)) {
         throw Refusal.invalid(
             "'" + key + "' cannot be given with --set",

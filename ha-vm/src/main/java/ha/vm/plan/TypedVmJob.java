@@ -42,6 +42,7 @@ import ha.vm.InvalidVmException;
 import ha.vm.VmChange;
 import ha.vm.VmPlanner;
 import ha.vm.image.ImageRequests;
+import ha.vm.job.NewVmPlacement;
 import ha.vm.job.VmJobs;
 import ha.vm.ssh.SshSteps;
 import java.util.ArrayList;
@@ -150,6 +151,7 @@ final class TypedVmJob {
     seed.ifPresent(_ -> job.on(nodes, JobAction.UPDATE_SEED));
     List<ManagedVolume> volumes = disks.volumes().isEmpty() ? List.of(volume) : disks.volumes();
     if (creates) {
+      new NewVmPlacement(context, vm, volume.nodes()).check(start);
       if (start) {
         job.byLeader(JobAction.WAIT_UNTIL_VM_STARTED);
       }

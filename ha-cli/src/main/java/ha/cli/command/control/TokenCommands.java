@@ -1,6 +1,7 @@
 package ha.cli.command.control;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.ConsoleMessages.TokenCreation;
 import ha.api.ConsoleMessages.TokenInfo;
@@ -10,6 +11,7 @@ import ha.api.Endpoints;
 import ha.api.NodeStatus;
 import ha.api.RequestError;
 import ha.api.TokenSecret;
+import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -22,6 +24,8 @@ import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
 import ha.model.key.Spelling;
 import ha.model.message.Fix;
@@ -29,6 +33,7 @@ import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -75,9 +80,17 @@ public record TokenCommands(Context context) {
     @Option(
         names = "--role",
         paramLabel = "ROLE",
-        required = true,
         description = "The token's permissions: viewer, operator or admin.")
     private String role = "";
+
+    @Option(
+        names = "--vm",
+        paramLabel = "NAME",
+        split = ",",
+        description =
+            "Instead of a role: allow only the screen and the power buttons of this VM. Can be"
+                + " repeated.")
+    private List<ResourceId> vms = new ArrayList<>();
 
     @Option(
         names = "--expires",
@@ -90,27 +103,42 @@ public record TokenCommands(Context context) {
 
     @Override
     public Integer call() {
+      if (role.isEmpty() == vms.isEmpty()) {
+        throw new CommandFailure(
+            ApiError.of(
+                ApiError.Kind.USAGE,
+                CommandError.INVALID_COMMAND,
+                "a token needs either --role or --vm",
+                Fix.hactl("help", "token", "create")));
+      }
       AccessRole granted =
-          Spelling.find(AccessRole.class, role)
-              .orElseThrow(() ->
-                  new CommandFailure(
-                      RequestError.INVALID_ARGUMENT,
-                      "'" + role + "' is not a role",
-                      Fix.advice("use viewer, operator or admin")));
+          role.isEmpty()
+              ? AccessRole.VIEWER
+              : Spelling.find(AccessRole.class, role)
+                  .orElseThrow(() ->
+                      new CommandFailure(
+                          RequestError.INVALID_ARGUMENT,
+                          "'" + role + "' is not a role",
+                          Fix.advice("use viewer, operator or admin")));
       Instant until = TimeArguments.ahead(expires, context).truncatedTo(ChronoUnit.SECONDS);
       TokenSecret secret = TokenSecret.generate();
       Session session = new Session(context);
       TokenInfo token =
           session.ask(
               Endpoints.CREATE_TOKEN,
-              new TokenCreation(name, granted, secret.id(), secret.hash(), until, reason));
+              new TokenCreation(name, granted, secret.id(), secret.hash(), until, reason, vms));
       context.show(
           new CreatedToken(token.name(), token.role(), token.expires(), secret.text()),
           page -> {
             page.add(
                 Line.GOOD,
-                "token %s has the %s role, and expires at %s"
-                    .formatted(name, Spelling.of(granted), Times.minute(until, context.zone())));
+                "token %s %s, and expires at %s"
+                    .formatted(
+                        name,
+                        vms.isEmpty()
+                            ? "has the " + Spelling.of(granted) + " role"
+                            : "can use the screen and the power buttons of " + Phrases.all(vms),
+                        Times.minute(until, context.zone())));
             page.gap().exactly(Line.of("  " + secret.text())).gap();
             page.add("Save it in a password manager now. It cannot be shown again.");
             session.attempt(Endpoints.TOKENS).done().ifPresent(all -> warn(all, page));
@@ -159,7 +187,10 @@ public record TokenCommands(Context context) {
       for (TokenInfo token : tokens) {
         table.row(
             Line.of(token.name()),
-            Line.of(Spelling.of(token.role())),
+            Line.of(
+                token.vms().isEmpty()
+                    ? Spelling.of(token.role())
+                    : "only " + Phrases.list(token.vms())),
             expiry(token.expires()),
             Line.of(Times.minute(token.created(), context.zone())),
             Line.of(token.author()),

@@ -1,5 +1,6 @@
 package ha.cli.command.doctor;
 
+import ha.setup.doctor.FindingGroup;
 import ha.api.BackupHealth;
 import ha.api.DoctorFinding;
 import ha.api.DoctorFinding.Grade;
@@ -9,7 +10,8 @@ import ha.cli.text.Page;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
-import ha.model.message.Fix;
+import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.setup.doctor.DoctorReport;
 import ha.setup.doctor.DurationEstimate;
 import ha.setup.doctor.FailurePrediction;
@@ -36,10 +38,13 @@ final class DoctorView {
             case NOT_CHECKED -> "Not checked";
           };
       section(
-          page, heading, report.findings().stream().filter(f -> f.severity() == grade).toList());
+          page,
+          heading,
+          report.findings().stream().filter(f -> f.severity() == grade).toList(),
+          report.checked());
     }
     if (withIgnored) {
-      section(page, "Ignored", report.ignored());
+      section(page, "Ignored", report.ignored(), report.checked());
     }
     backups(page, report.backups(), new BackupAges(now));
     estimates(page, report.estimates());
@@ -99,24 +104,29 @@ final class DoctorView {
     }
   }
 
-  private static void section(Page page, String heading, List<DoctorFinding> findings) {
+  private static void section(
+      Page page, String heading, List<DoctorFinding> findings, List<NodeName> nodes) {
     if (!findings.isEmpty()) {
       page.heading(heading);
     }
-    for (DoctorFinding finding : findings) {
+    for (FindingGroup group : FindingGroup.of(findings, nodes)) {
+      DoctorFinding first = group.findings().getFirst();
       Line mark =
-          switch (finding.severity()) {
-            case CRITICAL -> Line.BAD;
-            case WARNING -> Line.WARNING;
-            case NOT_CHECKED -> Line.of(Tone.WARNING, "? ");
-          };
-      page.add(
-          Line.of("  ").plus(mark),
-          Line.of(Tone.STRONG, finding.node().map(node -> node + ": ").orElse(""))
-              .plus(finding.text())
-              .plus(Tone.FAINT, " [" + finding.code() + "]"));
-      page.add(
-          Line.of(Tone.FAINT, "    do     "), Line.of(Tone.COMMAND, Fix.text(finding.fixes())));
+          Line.of("  ")
+              .plus(
+                  switch (first.severity()) {
+                    case CRITICAL -> Line.BAD;
+                    case WARNING -> Line.WARNING;
+                    case NOT_CHECKED -> Line.of(Tone.WARNING, "? ");
+                  });
+      Line code = Line.of(Tone.FAINT, " [" + first.code() + "]");
+      for (var text : group.texts().entrySet()) {
+        String where = text.getValue().isEmpty() ? "" : Phrases.list(text.getValue()) + ": ";
+        page.add(mark, Line.of(Tone.STRONG, where).plus(text.getKey()).plus(code));
+        mark = Line.of("    ");
+        code = Line.EMPTY;
+      }
+      page.add(Line.of(Tone.FAINT, "    do     "), Line.of(Tone.COMMAND, group.fix()));
     }
   }
 

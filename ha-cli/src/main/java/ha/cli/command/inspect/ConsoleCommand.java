@@ -5,6 +5,7 @@ import ha.api.ConsoleLink;
 import ha.api.ConsoleMessages.ConsoleSwitch;
 import ha.api.ConsoleRequest;
 import ha.api.Endpoints;
+import ha.api.Queries;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -58,6 +59,11 @@ public final class ConsoleCommand implements Callable<Integer> {
       description = "The reason for --enable or --disable, for the history.")
   private String reason = "";
 
+  @Option(
+      names = "--certificate",
+      description = "Print this node's certificate, with which a client can verify the console.")
+  private boolean certificate;
+
   public ConsoleCommand(Context context) {
     this.context = context;
   }
@@ -65,13 +71,26 @@ public final class ConsoleCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Session session = new Session(context);
-    if (Stream.of(close, enable, disable).filter(given -> given).count() > 1) {
+    if (Stream.of(close, enable, disable, certificate).filter(given -> given).count() > 1) {
       throw new CommandFailure(
           RequestError.INVALID_ARGUMENT,
-          "--close, --enable and --disable cannot be combined",
+          "--certificate, --close, --enable and --disable cannot be combined",
           Fix.advice("use one option at a time"));
     } else if (enable || disable) {
       return new PermanentConsole(context, session).set(new ConsoleSwitch(enable, reason));
+    } else if (certificate) {
+      var console = session.ask(Endpoints.NODE_CONSOLE, new Queries.OfNode(session.here()));
+      String pem =
+          console
+              .certificate()
+              .orElseThrow(() ->
+                  new CommandFailure(
+                      RequestError.INVALID_ARGUMENT,
+                      "the console of "
+                          + console.node()
+                          + " is closed, or its daemon is older than version 1.1",
+                      Fix.hactl("console", "--enable")));
+      context.show(console, page -> pem.lines().map(Line::of).forEach(page::exactly));
     } else if (close) {
       show(session.ask(Endpoints.CLOSE_CONSOLE));
     } else {

@@ -3,7 +3,9 @@ package ha.cli.command.inspect;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.MetricFacts;
+import ha.api.UsageMessages.OfUsage;
 import ha.api.metrics.Metrics;
+import ha.api.metrics.UsageMetrics;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
@@ -28,6 +30,11 @@ public record MetricsCommand(Context context) implements Callable<Integer> {
     Optional<ClusterStatus> status = session.attempt(Endpoints.STATUS).done();
     Duration took = Duration.between(began, context.now());
     context.out().print(Metrics.text(status, facts, took));
+    session
+        .attempt(Endpoints.NODE_USAGE, new OfUsage(facts.node(), Optional.empty()))
+        .done()
+        .map(UsageMetrics::text)
+        .ifPresent(context.out()::print);
     context.out().flush();
     return ExitCode.OK;
   }

@@ -57,7 +57,8 @@ public final class StatusCommand implements Callable<Integer> {
     CommandSpec spec = CommandSpec.wrapWithoutInspection(this).name("status");
     spec.usageMessage()
         .description(
-            "Show the cluster status: services that are down, problems, nodes and resources.",
+            "Show the cluster status: services that are down, problems, nodes, VMs and other"
+                + " resources.",
             "Exits with 4 if there is no quorum. With --problems, exits with 3 if there are"
                 + " problems.");
     return spec.addOption(watch).addOption(node).addOption(problems);

@@ -16,6 +16,11 @@ public final class PlanView {
   private PlanView() {}
 
   public static void onto(Page page, PlanSummary plan) {
+    List<String> effects = plan.steps().stream().flatMap(step -> step.effect().stream()).toList();
+    if (!effects.isEmpty()) {
+      page.heading("Effect on the VMs");
+      effects.forEach(text -> page.add(Line.of("  "), text));
+    }
     if (plan.steps().isEmpty()) {
       page.gap().remark("No resources will be started, stopped or moved.");
     } else {

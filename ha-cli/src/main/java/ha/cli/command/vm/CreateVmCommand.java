@@ -8,16 +8,19 @@ import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
 import ha.cli.command.volume.StorageOptions.NodePairOptions;
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.vm.DiskImage;
 import ha.model.vm.DiskImage.ImageFormat;
 import ha.model.vm.HypervisorType;
+import ha.model.vm.VmSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,11 +87,23 @@ final class CreateVmCommand implements Callable<Integer> {
 
   @Option(
       names = "--disk",
-      paramLabel = "SIZE|[NODE=]DEVICE",
+      paramLabel = "SIZE",
       description =
-          "Size of the VM's disk (default: that of the image). If the nodes have no LVM volume"
-              + " group yet, repeat the option with a blank disk, such as --disk /dev/sdb.")
+          "Size of the VM's disk (default: that of the image). A device is read as"
+              + " --physical-disk.")
   private List<String> disks = new ArrayList<>();
+
+  @Option(
+      names = "--physical-disk",
+      paramLabel = "[NODE=]DEVICE",
+      description = "Blank disk, such as /dev/sdb, if the nodes have no LVM volume group yet.")
+  private List<String> physicalDisks = new ArrayList<>();
+
+  @Option(
+      names = "--start-on",
+      paramLabel = "NODE",
+      description = "Server for the first start (default: the one with more free memory).")
+  private @Nullable NodeName startOn;
 
   @Option(
       names = {"--vg", "--volume-group"},
@@ -141,13 +156,18 @@ final class CreateVmCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<String> devices = disks.stream().filter(disk -> disk.contains("/")).toList();
+    List<String> devices =
+        Stream.concat(physicalDisks.stream(), disks.stream().filter(disk -> disk.contains("/")))
+            .toList();
     List<String> sizes = disks.stream().filter(disk -> !disk.contains("/")).toList();
     if (sizes.size() > 1) {
       throw StorageOptions.usage("--disk has more than one size", "give one size, such as 40G");
     }
     if (ifMissing && ConfiguredVm.named(new Session(context).definitions(), name).isPresent()) {
       return JobStarter.unchanged(context, "no changes: " + name + " already exists");
+    }
+    if (startOn != null) {
+      settings.add(VmSpec.START_ON + "=" + startOn);
     }
     return new JobStarter(context, options)
         .run(

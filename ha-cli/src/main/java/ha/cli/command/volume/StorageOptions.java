@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** The options that say where new logical volumes go. */
 public final class StorageOptions {
   @Option(
-      names = "--disk",
+      names = {"--disk", "--physical-disk"},
       paramLabel = "[NODE=]DEVICE",
       description =
           "Blank disk on which to create an LVM volume group. Repeat the option with NODE= if the"

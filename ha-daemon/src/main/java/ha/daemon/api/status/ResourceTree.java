@@ -1,5 +1,6 @@
 package ha.daemon.api.status;
 
+import ha.agents.guest.ConfiguredVm;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.Failure;
 import ha.api.ResourceStatus.Instance;
@@ -58,12 +59,17 @@ final class ResourceTree {
 
   private final OutageLog outages;
   private final PausedMonitors paused;
+  private final Optional<VmSummaries> vms;
 
   ResourceTree(ApiView situation, Definitions definitions) {
     this.situation = situation;
     this.definitions = definitions;
     outages = CurrentState.of(situation).outages();
     paused = new PausedMonitors(definitions);
+    vms =
+        ConfiguredVm.all(definitions).stream()
+            .findAny()
+            .map(_ -> new VmSummaries(situation, definitions));
     situation.reports().forEach((node, report) -> nodes.add(instances(node, report)));
 
     mayRunUnseen =
@@ -169,8 +175,7 @@ final class ResourceTree {
   private Optional<ResourceStatus.VmStatus> vm(Primitive primitive) {
     return Optional.of(primitive)
         .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
-        .map(vm -> MigrationProgress.lastPause(situation.record().attributes(), vm.id()))
-        .map(ResourceStatus.VmStatus::new);
+        .flatMap(vm -> vms.map(all -> all.of(vm.id())));
   }
 
   /** The unmonitored instances on nodes whose daemon has exited. */

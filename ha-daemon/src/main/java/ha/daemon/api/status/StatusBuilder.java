@@ -265,6 +265,7 @@ public record StatusBuilder(ApiView situation) {
         .definitions()
         .ifPresent(d -> all.addAll(GuestProblems.of(d, situation.record(), situation.at())));
     VolumeProblems.addTo(all, situation);
+    all.addAll(TokenExpiring.problems(situation.record().consoleAccess().tokens(), situation.at()));
     all.addAll(AlertFailures.problems(situation));
     all.addAll(HostWarnings.problems(situation));
     all.addAll(new HardwareReadings(situation).problems());

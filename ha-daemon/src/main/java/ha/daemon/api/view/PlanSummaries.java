@@ -1,5 +1,7 @@
 package ha.daemon.api.view;
 
+import ha.agents.guest.ConfiguredVm;
+import ha.api.Order;
 import ha.api.PlanSummary;
 import ha.api.PlanSummary.Downtime;
 import ha.api.PlanSummary.Step;
@@ -55,6 +57,11 @@ public final class PlanSummaries {
   }
 
   public static PlanSummary of(Plan plan, ApiView situation) {
+    return of(plan, situation, Optional.empty());
+  }
+
+  /** {@code request} is the cause of the plan. */
+  public static PlanSummary of(Plan plan, ApiView situation, Optional<Order> request) {
     List<Step> steps = new ArrayList<>();
     List<Downtime> downtime = new ArrayList<>();
     for (PlannedAction action : plan.actions()) {
@@ -65,16 +72,33 @@ public final class PlanSummaries {
       }
     }
     Set<ResourceId> handedOver = volumesOfMigratingVms(plan, situation);
-    for (Decision d : plan.decisions()) {
+    List<ResourceId> vms =
+        situation.definitions().map(ConfiguredVm::all).orElse(List.of()).stream()
+            .map(ConfiguredVm::name)
+            .toList();
+    boolean restarts = request.filter(Order.RestartOrder.class::isInstance).isPresent();
+    for (Decision planned : PlanSequence.of(plan)) {
+      Decision d = restarts ? asRestart(planned, situation.plan()) : planned;
       if (d.kind() == Decision.Kind.STAY || d.kind() == Decision.Kind.REMAIN_STOPPED) {
         continue;
       }
+      boolean follows = handedOver.contains(new ResourceId(d.resource().base()));
+      boolean unused = follows && d.kind() == Decision.Kind.DEMOTE;
       String reason = d.reasons().isEmpty() ? "" : d.reasons().getFirst().text();
-      String verb = Spelling.of(d.kind());
-      steps.add(new Step(verb, d.resource().value(), d.from(), d.to(), reason));
-      boolean unused =
-          d.kind() == Decision.Kind.DEMOTE
-              && handedOver.contains(new ResourceId(d.resource().base()));
+      if (unused || (follows && d.kind() == Decision.Kind.PROMOTE)) {
+        reason =
+            unused ? "its VM has left" : "its VM needs the disk on both nodes while it migrates";
+      }
+      steps.add(
+          new Step(
+              Spelling.of(d.kind()),
+              d.resource().value(),
+              d.from(),
+              d.to(),
+              reason,
+              Optional.of(d.resource())
+                  .filter(vms::contains)
+                  .map(vm -> vm + " " + effect(d, request))));
       if (interrupts(d.kind()) && !unused) {
         downtime.add(new Downtime(d.resource(), asLastTime(d, situation)));
       }
@@ -85,6 +109,48 @@ public final class PlanSummaries {
     List<String> failures = failures(plan);
     failures.removeAll(new TreeSet<>(failures(situation.plan())));
     return new PlanSummary(steps, downtime, risks, failures);
+  }
+
+  /** The first plan of a restart has only its stops. */
+  private static Decision asRestart(Decision d, Plan current) {
+    return d.kind() == Decision.Kind.STOP
+            && current.decisions().stream()
+                .noneMatch(
+                    old -> old.kind() == Decision.Kind.STOP && old.resource().equals(d.resource()))
+        ? new Decision(
+            d.resource(),
+            d.base(),
+            Decision.Kind.RESTART,
+            d.from(),
+            Optional.empty(),
+            d.activeOn(),
+            d.blocked(),
+            List.of(),
+            d.nodes())
+        : d;
+  }
+
+  private static String effect(Decision vm, Optional<Order> request) {
+    String to = vm.to().map(node -> " on " + node).orElse("");
+    boolean forced =
+        request
+            .filter(order ->
+                switch (order) {
+                  case Order.TargetRoleOrder stop ->
+                      stop.force().orElse(false) && stop.resource().equals(vm.resource());
+                  case Order.FenceOrder fence -> vm.activeOn().contains(fence.node());
+                  case Order _ -> false;
+                })
+            .isPresent();
+    String end = forced ? "is powered off without a shutdown" : "shuts down";
+    return switch (vm.kind()) {
+      case MIGRATE -> "moves to " + vm.to().orElseThrow() + " and keeps running";
+      case START -> "boots" + to;
+      case STOP -> end + " and stays off";
+      case RESTART, MOVE -> end + " and boots again" + to;
+      case RECOVER -> to.isEmpty() ? "has failed and stays off" : "has failed and boots again" + to;
+      case STAY, REMAIN_STOPPED, PROMOTE, DEMOTE, RE_PROMOTE, RELOAD -> "is not interrupted";
+    };
   }
 
   /** The source's replica of such a volume is demoted only after its only user has left. */

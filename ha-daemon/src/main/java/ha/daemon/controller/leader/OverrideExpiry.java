@@ -63,6 +63,7 @@ public final class OverrideExpiry {
       for (OverrideFact fact : view.record().overrides()) {
         if (fact.override() instanceof OperatorOverride.Move move
             && !move.evacuates()
+            && !awaitsFirstStart(fact, move, leadership, view)
             && !mayBePulledBack(move, leadership, view)) {
           Supplier<PlanInputs> without = leadership.inputs(view, Optional.of(fact), step.wall());
           pendingPlans.request(this, without, judge(fact, move, seen, leadership), step);
@@ -81,6 +82,15 @@ public final class OverrideExpiry {
             ? Optional.of(mark.epoch())
             : Optional.empty();
     return new LedgerEntry.OverrideLifted(now.wall(), fact.override().key(), "cluster", why, epoch);
+  }
+
+  /** The cluster is briefly settled before the new VM's volume can be promoted. */
+  private static boolean awaitsFirstStart(
+      OverrideFact fact, OperatorOverride.Move move, Leadership leadership, ControllerView view) {
+    return move.from().isEmpty()
+        && view.record().activeJobs().anyMatch(job -> fact.job().equals(Optional.of(job.id())))
+        && leadership.plan().placement().stream()
+            .noneMatch(p -> isOf(move.resource(), p) && p.role().isActive());
   }
 
   /** An offline node attracts no resources now, but may do so when it returns. */

@@ -123,7 +123,7 @@ final class VmChecks {
             // No monitor runs here that would report a changed size.
             loop.accept(
                 new CoreEvent.AttributeSet(
-                    ReportedMemory.attribute(ReportedMemory.KIND, vm.resource()),
+                    HostReport.utilization(ReportedMemory.KIND, vm.resource()),
                     Optional.of(Long.toString(bytes))));
           }
         }

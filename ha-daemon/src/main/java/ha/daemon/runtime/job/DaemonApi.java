@@ -21,6 +21,7 @@ import ha.model.json.Json;
 import ha.model.ledger.Revision;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -79,6 +80,26 @@ record DaemonApi(Function<ApiCall, CompletableFuture<ApiReply>> api, String auth
                 HostInventory.class,
                 answers.hosts()::add,
                 error -> answers.errors().put(node, error)));
+    return answers;
+  }
+
+  @Override
+  public <Q extends Record, A> SortedMap<NodeName, A> askEach(
+      List<NodeName> nodes,
+      Endpoint<Q, A> endpoint,
+      Function<NodeName, Q> query,
+      Duration timeout) {
+    ApiReply late = ApiReply.failed(RequestError.DAEMON_TIMEOUT, "no answer");
+    Map<NodeName, CompletableFuture<ApiReply>> asked = new TreeMap<>();
+    for (NodeName node : nodes) {
+      asked.put(
+          node,
+          send(endpoint, query.apply(node))
+              .completeOnTimeout(late, timeout.toMillis(), TimeUnit.MILLISECONDS));
+    }
+    SortedMap<NodeName, A> answers = new TreeMap<>();
+    asked.forEach((node, reply) ->
+        reply.join().deliver(endpoint.answer(), answer -> answers.put(node, answer), _ -> {}));
     return answers;
   }
 

@@ -46,6 +46,9 @@ import ha.vm.query.VmQueries;
 import ha.vm.reboot.ResyncWait;
 import ha.vm.snapshot.SnapshotKeeper;
 import ha.vm.snapshot.SnapshotWatch;
+import ha.vm.usage.GuestAddresses;
+import ha.vm.usage.UsageQueries;
+import ha.vm.usage.UsageWatch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Instant;
@@ -72,6 +75,8 @@ public final class JobAdapter
   private final JobRunner runner;
   private final ResyncWait resyncWait;
   private final SnapshotWatch snapshots;
+  private final VmQueries vms;
+  private final UsageWatch usage;
   private final Supplier<Optional<Definitions>> definitions;
 
   public JobAdapter(
@@ -113,6 +118,11 @@ public final class JobAdapter
     new HostRepairs(self, api, monitor, request -> tryToStart(request).isEmpty())
         .schedule(host, tasks);
     resyncWait = new ResyncWait(self, host, tasks, api);
+    vms = new VmQueries(host, definitions, api);
+    usage =
+        new UsageWatch(
+            self, host, config.stateDirectory().resolve("load"), new GuestAddresses(vms, tasks));
+    usage.schedule(tasks);
   }
 
   public ResyncWait resyncWait() {
@@ -123,7 +133,8 @@ public final class JobAdapter
   public List<Object> routeHandlers() {
     return List.of(
         this,
-        new VmQueries(host, definitions, api),
+        vms,
+        new UsageQueries(usage, api),
         new BackupQueries(repositories, api),
         new BackupSetup(self, repositories, api.api()));
   }

@@ -3,7 +3,11 @@ package ha.daemon.runtime.metrics;
 import ha.api.ClusterStatus;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
+import ha.api.QueryString;
+import ha.api.UsageMessages.NodeUsage;
+import ha.api.UsageMessages.OfUsage;
 import ha.api.metrics.Metrics;
+import ha.api.metrics.UsageMetrics;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.NodeName;
@@ -26,7 +30,7 @@ final class MetricPage {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Function<ApiCall, CompletableFuture<ApiReply>> loop;
-  private final String author;
+  private final NodeName node;
   private final Executor threads;
   private final LongSupplier nanos;
   private Optional<Page> newest = Optional.empty();
@@ -44,7 +48,7 @@ final class MetricPage {
       Executor threads,
       LongSupplier nanos) {
     this.loop = loop;
-    this.author = "metrics@" + node;
+    this.node = node;
     this.threads = threads;
     this.nanos = nanos;
   }
@@ -61,19 +65,23 @@ final class MetricPage {
   }
 
   private CompletableFuture<String> write(long asked) {
-    CompletableFuture<Optional<ClusterStatus>> status = ask(Endpoints.STATUS);
-    return ask(Endpoints.METRIC_FACTS)
+    CompletableFuture<Optional<ClusterStatus>> status = ask(Endpoints.STATUS, "");
+    CompletableFuture<Optional<NodeUsage>> usage =
+        ask(Endpoints.NODE_USAGE, QueryString.of(new OfUsage(node, Optional.empty())));
+    return ask(Endpoints.METRIC_FACTS, "")
         .thenCombineAsync(
             status,
             (facts, known) ->
                 Metrics.text(
                     known, facts.orElseThrow(), Duration.ofNanos(nanos.getAsLong() - asked)),
-            threads);
+            threads)
+        .thenCombine(usage, (text, load) -> text + load.map(UsageMetrics::text).orElse(""));
   }
 
   /** Empty after a timeout. The reply is parsed off the loop's thread. */
-  private <A> CompletableFuture<Optional<A>> ask(Endpoint<?, A> endpoint) {
-    CompletableFuture<ApiReply> answer = loop.apply(ApiCall.to(endpoint, "", author));
+  private <A> CompletableFuture<Optional<A>> ask(Endpoint<?, A> endpoint, String query) {
+    CompletableFuture<ApiReply> answer =
+        loop.apply(new ApiCall("GET", endpoint.path(), query, "", "metrics@" + node));
     return answer
         .copy()
         .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)

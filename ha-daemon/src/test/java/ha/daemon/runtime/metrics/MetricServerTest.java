@@ -143,7 +143,7 @@ final class MetricServerTest {
       awaitOpen();
       List<CompletableFuture<HttpResponse<String>>> pages =
           Stream.generate(() -> ask(client, "GET")).limit(20).toList();
-      await().atMost(TIMEOUT).until(() -> calls.get() == 2);
+      await().atMost(TIMEOUT).until(() -> calls.get() == 3);
 
       facts.complete(FACTS);
 

@@ -1,0 +1,109 @@
+package ha.daemon.http;
+
+import ha.agents.guest.ConfiguredVm;
+import ha.api.ApiError;
+import ha.api.ClusterStatus;
+import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.OrderRequest;
+import ha.api.RequestError;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.definition.AccessRole;
+import ha.model.json.Json;
+import ha.model.message.Fix;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Answers a token that is limited to VMs. Such a caller has no role, so the rest of the API refuses
+ * it. This class lends it a role for the few requests that it may make.
+ */
+record VmTokenRequests(ListenerBackend backend, HttpCaller caller, List<ResourceId> vms) {
+  CompletableFuture<ApiReply> answer(String method, String path, String body) {
+    ApiCall call = as(AccessRole.OPERATOR).call(method, path, "", body);
+    if (call.isTo(Endpoints.STATUS)) {
+      return ask(call)
+          .thenApply(reply ->
+              reply.succeeded() ? ApiReply.ok(reduced(reply.read(ClusterStatus.class))) : reply);
+    }
+    try {
+      Optional<Order> order =
+          Optional.of(call)
+              .filter(one -> one.isTo(Endpoints.ORDER))
+              .map(one -> one.read(OrderRequest.class).order());
+      if (order.flatMap(VmTokenRequests::poweredVm).filter(this::allows).isPresent()) {
+        return ask(call.withBody(Json.text(new OrderRequest(order.orElseThrow()))));
+      }
+    } catch (IllegalArgumentException e) {
+      return CompletableFuture.completedFuture(ApiReply.malformed(e));
+    }
+    ApiReply refusal = ApiReply.failed(refusal());
+    backend.audit().recordFailure(caller.call(Endpoints.STATUS), method + " " + path, refusal);
+    return CompletableFuture.completedFuture(refusal);
+  }
+
+  /** Another kind of resource may have taken the name since. */
+  private boolean allows(ResourceId vm) {
+    return vms.contains(vm) && ConfiguredVm.named(backend.definitions().get(), vm).isPresent();
+  }
+
+  ApiError refusal() {
+    return ApiError.of(
+        RequestError.PERMISSION_DENIED,
+        "this token can use only the screen and the power buttons of " + Phrases.all(vms),
+        Fix.advice("ask an administrator"));
+  }
+
+  private HttpCaller as(AccessRole role) {
+    return new HttpCaller(caller.author(), caller.groups(), caller.browser(), Optional.of(role));
+  }
+
+  private CompletableFuture<ApiReply> ask(ApiCall call) {
+    return backend.ask(call).orTimeout(ApiHttpHandler.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private static Optional<ResourceId> poweredVm(Order order) {
+    return switch (order) {
+      case Order.RestartOrder restart -> Optional.of(restart.resource());
+      case Order.TargetRoleOrder power
+          when power.role() == Role.STARTED || power.role() == Role.STOPPED ->
+          Optional.of(power.resource());
+      case Order _ -> Optional.empty();
+    };
+  }
+
+  private ClusterStatus reduced(ClusterStatus all) {
+    return new ClusterStatus(
+        all.at(),
+        all.cluster(),
+        all.answeredBy(),
+        all.leader(),
+        all.term(),
+        new ClusterStatus.QuorumStatus(
+            all.quorum().held(),
+            all.quorum().votes(),
+            all.quorum().needed(),
+            all.quorum().total(),
+            "",
+            Optional.empty()),
+        all.revision(),
+        Optional.empty(),
+        all.maintenance(),
+        all.settled(),
+        List.of(),
+        List.of(),
+        all.vms().stream().filter(vm -> vms.contains(vm.id())).toList(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        List.of());
+  }
+}

@@ -1,0 +1,247 @@
+package ha.vm.usage;
+
+import ha.agents.guest.ConfiguredVm;
+import ha.api.UsageMessages.GroupSpace;
+import ha.api.UsageMessages.MeasuredLoad;
+import ha.api.UsageMessages.NodeUsage;
+import ha.api.UsageMessages.OfNodeHistory;
+import ha.api.UsageMessages.UsageHistory;
+import ha.api.UsageMessages.UsagePeriod;
+import ha.api.UsageMessages.VmUsage;
+import ha.host.libvirt.LibvirtDriver;
+import ha.host.lvm.LvmDriver;
+import ha.host.lvm.LvmRow;
+import ha.host.schedule.CoreSnapshot;
+import ha.host.schedule.DaemonTasks;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler.Urgency;
+import ha.host.view.VmSample;
+import ha.host.xen.XenDriver;
+import ha.host.xen.XenInfo;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.ledger.Position;
+import ha.model.system.OptionalFiles;
+import ha.model.system.PrivateFiles;
+import ha.storage.host.StorageHost;
+import ha.storage.host.StorageTools;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Measures the load of this server and its VMs from the monitors' readings, and records it.
+ * Thread-safe.
+ */
+public final class UsageWatch {
+  private static final Logger LOG = LoggerFactory.getLogger("had");
+  private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(10);
+
+  /** For the facts that need a process. */
+  private static final Duration QUERY_INTERVAL = Duration.ofMinutes(5);
+
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(30);
+
+  private final NodeName self;
+  private final StorageHost host;
+  private final UsageFiles files;
+  private final UsageMarks marks;
+  private final GuestAddresses addresses;
+
+  /** The key of the server is empty. Each meter belongs to one task. */
+  private final LoadMeter<Optional<ResourceId>> currentMeter = new LoadMeter<>();
+
+  private final LoadMeter<Optional<ResourceId>> historyMeter = new LoadMeter<>();
+  private volatile Map<Optional<ResourceId>, MeasuredLoad> loads = Map.of();
+  private volatile List<GroupSpace> groups = List.of();
+  private volatile XenInfo xen = XenInfo.UNKNOWN;
+  private volatile Optional<Position> marked = Optional.empty();
+
+  private Optional<Definitions> scanned = Optional.empty();
+  private boolean anyVm;
+
+  public UsageWatch(NodeName self, StorageHost host, Path directory, GuestAddresses addresses) {
+    this.self = self;
+    this.host = host;
+    this.addresses = addresses;
+    files = new UsageFiles(directory);
+    marks = new UsageMarks(directory.resolve("marks.json"));
+  }
+
+  public void schedule(DaemonTasks tasks) {
+    var _ =
+        tasks.repeatWhile("load", SAMPLE_INTERVAL, Urgency.URGENT, this::isNeeded, this::sample);
+    var _ =
+        tasks.repeatWhile(
+            "load-history", UsagePeriod.HOUR.step, Urgency.URGENT, this::isNeeded, this::store);
+    PeriodicTask space =
+        tasks.repeatWhile(
+            "free-space", QUERY_INTERVAL, Urgency.DEFERRABLE, this::isNeeded, this::query);
+    tasks.onChange((before, after) -> {
+      if (!before.record().volumes().equals(after.record().volumes())) {
+        space.runSoon();
+      }
+      if (after.definitions().isEmpty() || !isNeeded(after)) {
+        loads = Map.of();
+        groups = List.of();
+      }
+    });
+  }
+
+  public NodeUsage usage(boolean findAddresses) {
+    Map<Optional<ResourceId>, MeasuredLoad> now = loads;
+    List<ResourceId> running = now.keySet().stream().flatMap(Optional::stream).sorted().toList();
+    if (findAddresses) {
+      addresses.refresh(running);
+    }
+    ServerCounters server = server();
+    return new NodeUsage(
+        self,
+        server.sample().counters().cpus(),
+        server.memoryBytes(),
+        now.getOrDefault(Optional.empty(), MeasuredLoad.UNKNOWN),
+        groups,
+        running.stream()
+            .map(vm ->
+                new VmUsage(
+                    vm, now.getOrDefault(Optional.of(vm), MeasuredLoad.UNKNOWN), addresses.of(vm)))
+            .toList());
+  }
+
+  /** Reads files. */
+  UsageHistory history(OfNodeHistory query) throws IOException {
+    Instant now = Instant.now();
+    return new UsageHistory(
+        query.period().step,
+        files.read(query.vm(), query.period(), now),
+        marks.read().reversed().stream()
+            .filter(mark ->
+                query.vm().map(mark.vm()::equals).orElse(true)
+                    && mark.at().plus(query.period().length()).isAfter(now))
+            .toList(),
+        List.of());
+  }
+
+  private boolean isNeeded(CoreSnapshot state) {
+    Definitions definitions = state.definitions().orElseThrow();
+    return !definitions.witnesses().contains(self)
+        && (!state.record().volumes().isEmpty() || hasVms(state));
+  }
+
+  /** The core thread must not scan all resources after each change. */
+  private synchronized boolean hasVms(CoreSnapshot state) {
+    if (!scanned.equals(state.definitions())) {
+      scanned = state.definitions();
+      anyVm = !vms(state).isEmpty();
+    }
+    return anyVm;
+  }
+
+  private static List<ConfiguredVm> vms(CoreSnapshot state) {
+    return ConfiguredVm.all(state.definitions().orElseThrow());
+  }
+
+  private void sample(CoreSnapshot state) {
+    loads = measure(currentMeter, state);
+  }
+
+  private void store(CoreSnapshot state) {
+    List<ResourceId> names = vms(state).stream().map(ConfiguredVm::name).toList();
+    try {
+      PrivateFiles.makeDirectory(files.directory());
+      for (var load : measure(historyMeter, state).entrySet()) {
+        if (loads.containsKey(load.getKey())) {
+          files.add(load.getKey(), Instant.now(), load.getValue());
+        }
+      }
+      Optional<Position> position = Optional.of(state.record().position());
+      if (state.recent() && !position.equals(marked)) {
+        files.keepOnly(names);
+        marks.update(state.record(), names, Instant.now());
+        marked = position;
+      }
+    } catch (IOException e) {
+      LOG.debug("cannot record the load: {}", e.toString()); // The status reports a full disk.
+    }
+  }
+
+  private Map<Optional<ResourceId>, MeasuredLoad> measure(
+      LoadMeter<Optional<ResourceId>> meter, CoreSnapshot state) {
+    Map<String, VmSample> domains = host.view().xenSamples();
+    Map<Optional<ResourceId>, VmSample> samples =
+        new HashMap<>(Map.of(Optional.empty(), server().sample()));
+    for (ConfiguredVm vm : vms(state)) {
+      Optional<VmSample> sample =
+          vm.isXen()
+              ? Optional.ofNullable(domains.get(vm.domainName()))
+              : host.view().lastLibvirtSample(new LibvirtDriver(vm.libvirtUri()), vm.domainName());
+      sample.ifPresent(found -> samples.put(Optional.of(vm.name()), found));
+    }
+    Map<Optional<ResourceId>, MeasuredLoad> all =
+        new HashMap<>(meter.update(samples, Instant.now()));
+    MeasuredLoad sum =
+        MeasuredLoad.of(index ->
+            Optional.of(
+                all.values().stream()
+                    .mapToDouble(load -> load.values().get(index).orElse(0.0))
+                    .sum()));
+    all.computeIfPresent(
+        Optional.empty(),
+        (_, own) ->
+            new MeasuredLoad(
+                own.cpu(),
+                own.memory(),
+                sum.diskRead(),
+                sum.diskWrite(),
+                sum.networkIn(),
+                sum.networkOut()));
+    return all;
+  }
+
+  private ServerCounters server() {
+    List<VmSample> domains = List.copyOf(host.view().xenSamples().values());
+    return domains.isEmpty()
+        ? ServerCounters.ofLinux(
+            OptionalFiles.text(Path.of("/proc/stat")).orElse(""),
+            OptionalFiles.text(Path.of("/proc/meminfo")).orElse(""),
+            Instant.now())
+        : ServerCounters.ofXen(xen, domains);
+  }
+
+  private void query(CoreSnapshot state) throws InterruptedException {
+    StorageTools tools = new StorageTools(host);
+    try {
+      if (xen.cpus().isEmpty() && vms(state).stream().anyMatch(ConfiguredVm::isXen)) {
+        xen = tools.query(QUERY_TIMEOUT, XenDriver.XL.info());
+      }
+      groups =
+          host.hasProgram(LvmDriver.PROGRAM)
+              ? byGroup(tools.query(QUERY_TIMEOUT, LvmDriver.physicalVolumes()))
+              : List.of();
+    } catch (IOException e) {
+      groups = List.of();
+    }
+  }
+
+  private static List<GroupSpace> byGroup(List<LvmRow> disks) {
+    Map<String, GroupSpace> all = new TreeMap<>();
+    for (LvmRow disk : disks) {
+      all.merge(
+          disk.group(),
+          new GroupSpace(
+              disk.group(), disk.diskFreeBytes() + disk.diskUsedBytes(), disk.groupFreeBytes()),
+          (one, other) -> new GroupSpace(one.name(), one.bytes() + other.bytes(), one.freeBytes()));
+    }
+    all.remove("");
+    return List.copyOf(all.values());
+  }
+}
