@@ -9,6 +9,7 @@ type Session = {
   node: string;
   cluster: string;
   tokenExpires?: Instant;
+  vms?: string[];
 };
 type NodeConsole = { urls: string[] };
 type Duration = string;
@@ -123,7 +124,7 @@ type ResourceStatus = {
   instances: Instance[];
   failures: Failure[];
   children: ResourceStatus[];
-  vm?: { lastMigrationPause: string | null } | null;
+  vm?: VmStatus | null;
 };
 
 type Instance = {
@@ -224,6 +225,7 @@ type PlanSummary = {
     from: string | null;
     to: string | null;
     reason: string;
+    effect?: string;
   }[];
   downtime: { resource: string; estimate: string }[];
   risks: string[];
@@ -315,16 +317,6 @@ type VmDetails = {
   pending: string[];
 };
 
-type GuestReport = {
-  at: Instant;
-  addresses: string[];
-  fromAgent: boolean;
-  counters: Record<
-    "cpus" | "cpuMillis" | `${"memory" | "read" | "written" | "received" | "sent"}Bytes`,
-    number | null
-  >;
-};
-
 type ServerChoices = {
   node: string;
   hypervisor: string | null;
@@ -385,6 +377,10 @@ type Revision = { number: number; at: Instant; author: string; reason: string };
 /** The answer to each question, by its path below /v1. */
 type Answers = {
   session: Session;
+  usage: ClusterUsage;
+  "usage/history": UsageHistory;
+  "node-usage/history": UsageHistory;
+  "migrations/check": { baseline: object; interruptions: string[] };
   "node-console": NodeConsole;
   explain: { answers: Answer[] };
   history: { events: HistoryEvent[]; more: boolean };
@@ -411,7 +407,6 @@ type Answers = {
   };
   "vms/details": VmDetails;
   "vms/choices": { servers: ServerChoices[] };
-  "node-guest": GuestReport;
   backups: { backups: StoredBackup[] };
   "backups/manifest": { manifest: object };
   "jobs/actions": { actions: { action: string; text: string; onOneNode: boolean }[] };

@@ -5,8 +5,10 @@ import * as live from "./base/live.js";
 import { clusterLook } from "./base/looks.js";
 import { shortcuts, theme } from "./base/preferences.js";
 import { address, route } from "./base/route.js";
+import { OwnVms } from "./pages/own-vms.js";
 import { PAGES } from "./pages/pages.js";
 import { CommandDialog } from "./parts/command-dialog.js";
+import { UploadNotice } from "./parts/image-upload.js";
 import { LoginForm } from "./parts/login.js";
 import { Alone, heading } from "./parts/panel.js";
 import { Settings } from "./parts/settings.js";
@@ -25,6 +27,7 @@ export function Frame() {
       logo(),
       el("h1", silent ? "The daemon does not respond. Retrying…" : "Connecting…"),
     );
+  if (session.vms) return h(OwnVms, { status });
   return h(Console, { status, stale: silent !== undefined });
 }
 
@@ -74,7 +77,7 @@ function Console({ status, stale }) {
         path !== "" && !stale && el("a.health", { href: address() }, state(clusterLook(status))),
         h(Settings, { tabs }),
       ),
-      h(Alone, {}, h(Truth, { status }), h(Announcer, { status })),
+      h(Alone, {}, h(Truth, { status }), h(Announcer, { status }), h(UploadNotice, {})),
     ),
     el(
       "main",

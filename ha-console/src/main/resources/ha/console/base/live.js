@@ -74,7 +74,7 @@ async function listen() {
   listening.abort();
   const { signal } = (listening = new AbortController());
   while (!signal.aborted) {
-    await readEvents(signal).catch(() => {});
+    await (me().vms ? poll : readEvents)(signal).catch(() => {});
     if (signal.aborted) return;
     silentSince.set(heard);
     await pause(AGAIN_AFTER_MS);
@@ -83,6 +83,16 @@ async function listen() {
       (still) => signal.aborted || session.set(still),
       (e) => !signal.aborted && e instanceof Refusal && [401, 403].includes(e.status) && end(e),
     );
+  }
+}
+
+/** A token that is limited to VMs gets no events. @param {AbortSignal} ended */
+async function poll(ended) {
+  for (; !ended.aborted; await pause(AGAIN_AFTER_MS)) {
+    const response = await request("status", {
+      signal: AbortSignal.any([ended, AbortSignal.timeout(STALE_AFTER_MS)]),
+    });
+    take("status", await response.text());
   }
 }
 

@@ -26,13 +26,14 @@ export function clusterLook(status) {
   return status.settled ? look("ok", "Healthy") : look("busy", "Working");
 }
 
-/** An older leader does not report the services that are down. @param {ClusterStatus} status */
-function downLook({ down = [] }) {
+/** @param {ClusterStatus} status */
+function downLook(status) {
+  const down = downServices(status);
   if (!down.length) return undefined;
   const names = down.map(({ service }) => service);
   const who =
     names.length > 3
-      ? counted(names.length, "service")
+      ? counted(names.length, names.every((name) => vmNamed(status, name)) ? "VM" : "service")
       : new Intl.ListFormat("en-GB").format(names);
   return look(
     "bad",
@@ -120,6 +121,19 @@ export const withParts = (resource) => [resource, ...resource.children.flatMap(w
 
 /** @param {ClusterStatus} status */
 export const allResources = (status) => status.resources.flatMap(withParts);
+
+/** @param {ClusterStatus} status */
+export const allVms = (status) => allResources(status).filter((resource) => resource.vm);
+
+/** A VM and its own volume are one outage. An older leader reports none. @param {ClusterStatus} status */
+export function downServices(status) {
+  const { down = [] } = status;
+  const own = allVms(status)
+    .filter(({ id }) => down.some(({ service }) => service === id))
+    .flatMap(({ vm }) => vm?.ownResources ?? []);
+  const volumes = status.resources.filter(({ id }) => own.includes(id)).map(nameOf);
+  return down.filter(({ service }) => !volumes.includes(service));
+}
 
 /** Of a copy, "disk:1", the name of its resource. @param {string} id */
 export const baseOf = (id) => id.replace(/:\d+$/, "");

@@ -2,7 +2,7 @@
 
 import { askAgain, useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
-import { el, h, joined, table } from "../base/dom.js";
+import { el, h, joined } from "../base/dom.js";
 import { may } from "../base/live.js";
 import { resourceLink } from "../base/route.js";
 import { size } from "../base/sizes.js";
@@ -11,6 +11,7 @@ import { ImageUpload, listImages } from "../parts/image-upload.js";
 import { jobButton, JobDialog } from "../parts/job-dialog.js";
 import { JobForm } from "../parts/job-form.js";
 import { isImageJob, jobInterval, Jobs } from "../parts/jobs.js";
+import { list, ranked } from "../parts/list.js";
 import { answered, heading, nothing, panel } from "../parts/panel.js";
 import { signed } from "../parts/signs.js";
 
@@ -49,16 +50,17 @@ function ImageTable({ asked }) {
     if (!images.length) return nothing("The library has no images.");
     const rows = images.map(({ name, bytes, copies, missing, usedBy, added, sha256 }) => [
       name,
-      size(bytes),
+      ranked(bytes, size(bytes)),
       missing.length
         ? signed(copies.length ? "doubtful" : "bad", `missing on ${missing.join(", ")}`)
         : signed("ok", copies.join(", ")),
       usedBy.length ? joined(usedBy.map(resourceLink), ", ") : "none",
-      ago(added),
+      ranked(Date.parse(added), ago(added)),
       el("code", { title: sha256 }, sha256.slice(0, 12)),
       ...(admin ? [el("div.tools", removeButton(name))] : []),
     ]);
-    return table(
+    return list(
+      "an image",
       ["Image", "Size", "Copies", "Used by", "Added", "SHA-256", ...(admin ? ["Commands"] : [])],
       rows,
     );

@@ -3,11 +3,12 @@
 import { useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
 import { confirmOff, fence, fenceTest, maintenance } from "../base/commands.js";
-import { el, h } from "../base/dom.js";
+import { counted, el, h } from "../base/dom.js";
 import { may } from "../base/live.js";
-import { nodeLook } from "../base/looks.js";
+import { allVms, nodeLook } from "../base/looks.js";
 import { age, ago } from "../base/time.js";
 import { AlertRecipients } from "../parts/alert-recipients.js";
+import { LoadHistory } from "../parts/charts.js";
 import { Lately } from "../parts/events.js";
 import { Explanation } from "../parts/explanation.js";
 import { FenceChecks } from "../parts/fence-checks.js";
@@ -21,6 +22,7 @@ import { Patch } from "../parts/patch.js";
 import { Problems } from "../parts/problems.js";
 import { MayReboot } from "../parts/reboot.js";
 import { signed, state } from "../parts/signs.js";
+import { gauges, useUsage } from "../parts/usage.js";
 import { fates, useWhatIf, verdict } from "../parts/what-if.js";
 
 /** @type {Record<NodeStatus["links"][0]["state"], Sign>} */
@@ -51,6 +53,7 @@ export function NodePage({ status, name }) {
     ),
     h(JobDialog, {}),
     problems.length > 0 && panel("Problems", Problems, { problems }),
+    member && holds && allVms(status).length > 0 && panel("Load", ServerLoad, { name }),
     el(
       "div.columns.even",
       el(
@@ -72,6 +75,12 @@ export function NodePage({ status, name }) {
       ),
     ),
   ];
+}
+
+/** @param {{ name: string }} props */
+function ServerLoad({ name }) {
+  const server = useUsage()?.servers.find(({ node }) => node === name);
+  return [el("div.cards", server && gauges(server)), h(LoadHistory, { node: name })];
 }
 
 /** @param {{ whatIf: ReturnType<typeof useWhatIf> }} props */
@@ -109,7 +118,11 @@ function Host({ node, status }) {
       el("dt", "Attributes"),
       el(
         "dd",
-        attributes.map(([name, value]) => el("div", el("code", `${name}=${value}`))),
+        el(
+          "details",
+          el("summary", counted(attributes.length, "attribute")),
+          attributes.map(([name, value]) => el("div", el("code", `${name}=${value}`))),
+        ),
       ),
     ],
     el("dt", "Last shutdown"),

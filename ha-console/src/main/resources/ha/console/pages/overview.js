@@ -6,7 +6,9 @@ import { capital, counted, el, h, useState } from "../base/dom.js";
 import { silentSince } from "../base/live.js";
 import {
   allResources,
+  allVms,
   clusterLook,
+  downServices,
   nameOf,
   nodesOf,
   resourceLook,
@@ -22,39 +24,91 @@ import { OverrideList } from "../parts/overrides.js";
 import { Alone, answered, choice, nothing, panel, search } from "../parts/panel.js";
 import { Problems } from "../parts/problems.js";
 import { sign, signed } from "../parts/signs.js";
+import { room, Servers, useUsage } from "../parts/usage.js";
+import {
+  backupSummary,
+  busiest,
+  replicationSummary,
+  runningText,
+  VmList,
+} from "../parts/vm-list.js";
 import { useWhatIf, verdict } from "../parts/what-if.js";
 
 /** @type {Record<string, Sign>} */
 const FAILOVER = { READY: "ok", UNKNOWN: "off", AT_RISK: "doubtful" };
 
 /** @param {{ status: ClusterStatus }} props */
-export function Overview({ status }) {
-  const link = (/** @type {string} */ page, /** @type {string} */ text) =>
-    el("a", { href: address(page) }, text);
+export const Overview = ({ status }) =>
+  h(allVms(status).length ? VmOverview : ResourceOverview, { status });
+
+/** @param {ClusterStatus["overrides"]} overrides */
+const sidePanels = (overrides) => [
+  panel(
+    "Active overrides",
+    OverrideList,
+    { overrides },
+    el("a", { href: address("orders") }, "All overrides"),
+  ),
+  panel("Recent events", Recent, {}, el("a", { href: address("timeline") }, "Timeline")),
+];
+
+/** @param {{ status: ClusterStatus }} props */
+const ResourceOverview = ({ status }) => [
+  h(Alone, {}, h(Verdict, { status })),
+  el(
+    "div.columns",
+    { class: status.nodes.length > 5 && "stacked" },
+    panel("Resources", Placement, { status }),
+    el("div.stack", sidePanels(status.overrides)),
+  ),
+];
+
+/** @param {{ status: ClusterStatus }} props */
+function VmOverview({ status }) {
+  const usage = useUsage();
+  const [all, setAll] = useState(false);
+  const vms = allVms(status);
+  const folded = vms.flatMap(({ id, vm }) => [id, ...(vm?.ownResources ?? [])]);
+  const resources = status.resources.filter(({ id }) => all || !folded.includes(id));
+  // The VM's row shows that it is stopped.
+  const overrides = status.overrides.filter(
+    ({ override: o }) => o.type !== "TargetRole" || !vms.some(({ id }) => id === o.resource),
+  );
   return [
-    h(Alone, {}, h(Verdict, { status })),
-    el(
-      "div.columns",
-      { class: status.nodes.length > 5 && "stacked" },
-      panel("Resources", Placement, { status }),
-      el(
-        "div.stack",
-        panel(
-          "Active overrides",
-          OverrideList,
-          { overrides: status.overrides },
-          link("orders", "All overrides"),
+    h(
+      Alone,
+      {},
+      h(
+        Verdict,
+        { status },
+        el(
+          "div.answers",
+          replicationSummary(vms),
+          backupSummary(vms, status),
+          usage && [busiest(vms, usage), room(status, usage)],
         ),
-        panel("Recent events", Recent, {}, link("timeline", "Timeline")),
       ),
     ),
+    panel("Servers", Servers, { status, usage }),
+    panel(
+      "VMs",
+      VmList,
+      { status, usage },
+      el("button", { "aria-pressed": all, onClick: () => setAll(!all) }, "Show all resources"),
+    ),
+    resources.length > 0 &&
+      panel(all ? "All resources" : "Other resources", Placement, {
+        status: { ...status, resources },
+      }),
+    el("div.cards", sidePanels(overrides).slice(overrides.length ? 0 : 1)),
   ];
 }
 
-/** @param {{ status: ClusterStatus }} props */
-function Verdict({ status }) {
+/** @param {{ status: ClusterStatus, children?: Content }} props */
+function Verdict({ status, children }) {
+  const vms = allVms(status);
   const look = clusterLook(status);
-  const down = status.down ?? [];
+  const down = downServices(status);
   const members = status.nodes.filter((node) => node.standing === "MEMBER").length;
   const wanted = allResources(status).filter(
     (r) => !r.children.length && r.targetRole !== "STOPPED",
@@ -62,7 +116,8 @@ function Verdict({ status }) {
   const running = wanted.filter((r) =>
     r.instances.some((i) => ["STARTED", "UNPROMOTED", "PROMOTED"].includes(i.state)),
   );
-  const counts = `${members} of ${counted(status.nodes.length, "node")} online · ${running.length} of ${counted(wanted.length, "resource")} running`;
+  const resources = `${running.length} of ${counted(wanted.length, "resource")} running`;
+  const counts = `${members} of ${counted(status.nodes.length, "node")} online · ${vms.length ? runningText(vms) : resources}`;
   return el(
     `div.verdict.is-${look.sign}`,
     el(
@@ -80,6 +135,7 @@ function Verdict({ status }) {
           el("p", signed(FAILOVER[status.failover.verdict], capital(status.failover.summary))),
       ),
     ),
+    children,
     h(DownServices, { down }),
     h(Problems, { problems: status.problems }),
   );

@@ -25,13 +25,13 @@ import { Volumes } from "./volumes.js";
 /** @type {Page[]} */
 export const PAGES = [
   { path: "", view: Overview, label: "Overview" },
+  { path: "vms", view: Vms, label: "VMs" },
   { path: "timeline", view: Timeline, label: "Timeline" },
   { path: "dependencies", view: Dependencies, label: "Dependencies" },
   { path: "fencing", view: Fencing, label: "Fencing" },
   { path: "orders", view: Orders, label: "Overrides" },
   { path: "definitions", view: Definitions, label: "Configuration", role: "OPERATOR" },
   { path: "volumes", view: Volumes, label: "Volumes" },
-  { path: "vms", view: Vms, label: "VMs" },
   { path: "images", view: Images, label: "Images" },
   { path: "node", view: NodePage },
   { path: "resource", view: ResourcePage },

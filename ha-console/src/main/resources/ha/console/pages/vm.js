@@ -13,6 +13,7 @@ import {
 } from "../base/commands.js";
 import { el, h } from "../base/dom.js";
 import { nameOf, nodesOf } from "../base/looks.js";
+import { LoadHistory } from "../parts/charts.js";
 import { consoleLinks } from "../parts/guest-console.js";
 import { jobButton, JobDialog } from "../parts/job-dialog.js";
 import { JobForm } from "../parts/job-form.js";
@@ -117,6 +118,7 @@ function VmPanels({ vm, resource, status }) {
         earlier.length > 0 && panel("Earlier jobs", Jobs, { asked: { answer: { jobs: earlier } } }),
       ),
     ),
+    panel("Load", LoadHistory, { vm: name }),
   ];
 }
 

@@ -3,21 +3,20 @@
 import { useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
 import { cancelMigration, migrate, start, stop } from "../base/commands.js";
-import { el, h, table } from "../base/dom.js";
+import { el, h } from "../base/dom.js";
 import { may } from "../base/live.js";
-import { allResources, nameOf, nodesOf, resourceLook } from "../base/looks.js";
-import { resourceLink } from "../base/route.js";
+import { nameOf, nodesOf } from "../base/looks.js";
+import { address } from "../base/route.js";
 import { Backups } from "../parts/backups.js";
-import { consoleLinks } from "../parts/guest-console.js";
 import { jobButton, JobDialog } from "../parts/job-dialog.js";
 import { isImageJob, jobInterval, Jobs } from "../parts/jobs.js";
 import { offer } from "../parts/offer.js";
-import { heading, nothing, panel } from "../parts/panel.js";
-import { state } from "../parts/signs.js";
+import { heading, panel } from "../parts/panel.js";
+import { useUsage } from "../parts/usage.js";
 import { RestoreAnyVm } from "../parts/vm-backups.js";
 import { CreateVm } from "../parts/vm-create.js";
-import { resizeButton } from "../parts/vm-resize.js";
-import { migrationOf, migrationText } from "../parts/vm-summary.js";
+import { VmList } from "../parts/vm-list.js";
+import { migrationOf } from "../parts/vm-summary.js";
 
 /** @param {{ status: ClusterStatus }} props */
 export function Vms({ status }) {
@@ -38,7 +37,11 @@ export function Vms({ status }) {
       "The Xen and KVM guests that the cluster manages.",
       jobButton("Create", "Create a VM", CreateVm, {}),
     ),
-    panel("VMs", VmTable, { status }),
+    panel("VMs", VmList, {
+      status,
+      usage: useUsage(),
+      commands: may("OPERATOR") ? commands : undefined,
+    }),
     panel(
       "Backups",
       Backups,
@@ -50,28 +53,16 @@ export function Vms({ status }) {
   ];
 }
 
-/** @param {{ status: ClusterStatus }} props */
-function VmTable({ status }) {
-  const vms = allResources(status).filter((resource) => resource.vm);
-  if (!vms.length) return nothing("The cluster has no VMs.");
-  const operator = may("OPERATOR");
-  return table(
-    ["VM", "State", "Live migration", ...(operator ? ["Commands"] : [])],
-    vms.map((vm) => {
-      const migration = migrationOf(vm);
-      const commands = migration
-        ? [offer(!!migration.progress && cancelMigration(vm.id))]
-        : [
-            offer(vm.targetRole === "STOPPED" ? start(vm.id) : stop(vm.id)),
-            offer(nodesOf(vm).length > 0 && vm.managed && migrate(vm.id)),
-            resizeButton(vm),
-          ];
-      return [
-        resourceLink(vm.id),
-        state(resourceLook(vm)),
-        migrationText(vm),
-        ...(operator ? [el("div.tools", commands, consoleLinks(nameOf(vm)))] : []),
-      ];
-    }),
-  );
+/** @param {ResourceStatus} vm */
+function commands(vm) {
+  const migration = migrationOf(vm);
+  return [
+    migration
+      ? offer(!!migration.progress && cancelMigration(vm.id))
+      : [
+          offer(vm.targetRole === "STOPPED" ? start(vm.id) : stop(vm.id)),
+          offer(nodesOf(vm).length > 0 && vm.managed && migrate(vm.id)),
+        ],
+    may("ADMIN") && el("a", { href: address("screen", nameOf(vm)) }, "Screen"),
+  ];
 }

@@ -2,7 +2,7 @@
 
 import { useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
-import { el, h, table, useState } from "../base/dom.js";
+import { el, h, useState } from "../base/dom.js";
 import { may } from "../base/live.js";
 import { allResources, nameOf } from "../base/looks.js";
 import { resourceLink } from "../base/route.js";
@@ -12,9 +12,11 @@ import { field } from "../parts/command-dialog.js";
 import { dialogButton } from "../parts/config-editor.js";
 import { JobForm } from "../parts/job-form.js";
 import { isActive, jobInterval, Jobs, jobTitle } from "../parts/jobs.js";
+import { list, ranked } from "../parts/list.js";
 import { Modal } from "../parts/modal.js";
 import { answered, heading, nothing, panel } from "../parts/panel.js";
 import { signed } from "../parts/signs.js";
+import { Servers, storageGauges, useUsage } from "../parts/usage.js";
 
 const GIB = 2 ** 30;
 
@@ -29,6 +31,7 @@ export function Volumes({ status }) {
     String(started),
     ({ jobs }) => jobInterval(jobs),
   );
+  const usage = useUsage();
   const onClose = () => open(undefined);
   const onStarted = () => {
     setStarted(started + 1);
@@ -40,6 +43,8 @@ export function Volumes({ status }) {
       "Replicated volumes that the cluster has created.",
       may("ADMIN") && dialogButton("Create", () => open({ verb: "Create" })),
     ),
+    usage?.servers.some(({ volumeGroups }) => volumeGroups.length) &&
+      panel("Free space", Servers, { status, usage, show: storageGauges }),
     panel("Managed volumes", VolumeTable, { status, open }),
     panel("Jobs", Jobs, { asked }),
     task &&
@@ -81,7 +86,10 @@ function VolumeTable({ status, open }) {
       );
       return [
         resourceLink(name),
-        `${sizes.join(" + ")} GiB`,
+        ranked(
+          sizes.reduce((a, b) => a + b),
+          `${sizes.join(" + ")} GiB`,
+        ),
         !complete
           ? job
             ? signed("busy", jobTitle(job))
@@ -108,7 +116,8 @@ function VolumeTable({ status, open }) {
         ...(admin ? [el("div.tools", buttons)] : []),
       ];
     });
-    return table(
+    return list(
+      "a volume",
       ["Volume", "Size", "State", "Primary", "Last verification", ...(admin ? ["Commands"] : [])],
       rows,
     );

@@ -1,7 +1,8 @@
 // The age of the last complete backup and of the last restore test.
 
-import { el, table } from "../base/dom.js";
+import { el } from "../base/dom.js";
 import { ago } from "../base/time.js";
+import { list, ranked } from "./list.js";
 import { nothing } from "./panel.js";
 import { signed } from "./signs.js";
 
@@ -13,13 +14,14 @@ export const noBackups = () =>
 /** @param {{ backups: BackupHealth[] }} props */
 export function Backups({ backups }) {
   if (!backups.length) return noBackups();
-  return table(
+  return list(
+    "a backup",
     ["Name", "Kind", "Last complete backup", "Last restore test"],
     backups.map((backup) => [
       backup.subject.name,
       KINDS[backup.subject.kind],
-      backupAge(backup),
-      testAge(backup),
+      ranked(-Date.parse(backup.lastBackup ?? "1970"), backupAge(backup)),
+      ranked(-Date.parse(backup.lastTest?.at ?? "1970"), testAge(backup)),
     ]),
   );
 }

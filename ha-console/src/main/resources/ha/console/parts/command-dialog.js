@@ -142,6 +142,7 @@ export function effect(plan) {
     return ms ? `${resource} (about ${rough(Math.max(ms, 1000))})` : resource;
   });
   return [
+    plan.steps.map(({ effect }) => effect && el("p", el("strong", effect))),
     plan.risks.map((risk) => el("p", signed("doubtful", el("strong", risk)))),
     plan.warnings?.map((warning) => el("p", signed("doubtful", warning))),
     // Not shortened, because a VM could otherwise be hidden behind the replicas of its volume.

@@ -1,7 +1,7 @@
 // The parts that the serial console and the screen of a VM share.
 
 import { el, useEffect, useRef, useState } from "../base/dom.js";
-import { may } from "../base/live.js";
+import { may, me } from "../base/live.js";
 import { settledNode } from "../base/looks.js";
 import { address } from "../base/route.js";
 import { nothing, refused } from "./panel.js";
@@ -14,7 +14,7 @@ const MIN_RETRY_INTERVAL_MS = 60_000;
 
 /** @param {string} vm */
 export const consoleLinks = (vm) =>
-  may("ADMIN") && [
+  (may("ADMIN") || me().vms) && [
     el("a", { href: address("screen", vm) }, "Screen"),
     el("a", { href: address("serial", vm) }, "Serial console"),
   ];

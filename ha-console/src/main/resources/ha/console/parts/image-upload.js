@@ -2,8 +2,10 @@
 
 import { askAgain, useOnce } from "../base/answer.js";
 import { get, post, Refusal } from "../base/api.js";
+import { Cell } from "../base/cell.js";
 import { el, useEffect, useRef, useState } from "../base/dom.js";
 import { me } from "../base/live.js";
+import { address } from "../base/route.js";
 import { size } from "../base/sizes.js";
 import { pause } from "../base/time.js";
 import { field } from "./command-dialog.js";
@@ -15,43 +17,67 @@ export const listImages = () => get("images").then(({ images }) => images);
 
 /** @typedef {{ text: string, fraction?: number, uploading?: boolean }} UploadProgress */
 
+// An upload continues while the user visits other pages.
+const running = new Cell(/** @type {UploadProgress | undefined} */ (undefined));
+const outcome = new Cell(/** @type {string | Error} */ (""));
+const forms = new Cell(0);
+let control = new AbortController();
+addEventListener("beforeunload", (event) => running.value?.uploading && event.preventDefault());
+
+/** @param {string | Error} result */
+const resultText = (result) =>
+  result instanceof Error ? refused(result) : result && el("p", signed("ok", result));
+
+/** Shows the upload while its form is closed. */
+export function UploadNotice() {
+  const [progress, result, open] = [running.use(), outcome.use(), forms.use()];
+  if (open || (!progress && !result)) return null;
+  return el(
+    "div.truth",
+    progress
+      ? el("a", { href: address("images") }, progress.text)
+      : [resultText(result), el("button", { onClick: () => outcome.set("") }, "Dismiss")],
+  );
+}
+
 /** It has no form of its own, so it can be part of one. @param {{ onAdded: (name: string) => void }} props */
 export function ImageUpload({ onAdded }) {
   const limit = useOnce(() => get("images")).answer?.maxBytes;
   const [file, setFile] = useState(/** @type {File | undefined} */ (undefined));
   const [name, setName] = useState("");
   const [sha256, setSha256] = useState("");
-  const [progress, setProgress] = useState(/** @type {UploadProgress | undefined} */ (undefined));
-  const [result, setResult] = useState(/** @type {string | Error} */ (""));
+  const [progress, result] = [running.use(), outcome.use()];
   const chooser = useRef(/** @type {HTMLInputElement | null} */ (null));
-  const control = useRef(new AbortController());
   const newest = useRef(onAdded);
   newest.current = onAdded;
-  useEffect(() => () => control.current.abort(), []);
+  useEffect(() => {
+    forms.set(forms.value + 1);
+    return () => (outcome.set(""), forms.set(forms.value - 1));
+  }, []);
   const onChange = () => {
     const chosen = chooser.current?.files?.[0];
     setFile(chosen);
     setName(
       chosen?.name.replace(/[^\w.-]+/g, "-").replace(/\.\w+$/, (end) => end.toLowerCase()) ?? "",
     );
-    setResult("");
+    outcome.set("");
   };
   const start = async () => {
     if (!file) return;
     const image = { name: name.trim(), sha256: sha256.trim() || undefined };
-    control.current = new AbortController();
-    setResult("");
+    control = new AbortController();
+    outcome.set("");
     try {
-      const warnings = await add(file, image, setProgress, control.current.signal);
-      setResult([`${image.name} was added.`, ...warnings].join(" "));
+      const warnings = await add(file, image, (next) => running.set(next), control.signal);
+      outcome.set([`${image.name} was added.`, ...warnings].join(" "));
       setFile(undefined);
       setSha256("");
       if (chooser.current) chooser.current.value = "";
       newest.current(image.name);
     } catch (error) {
-      setResult(/** @type {Error} */ (error));
+      outcome.set(/** @type {Error} */ (error));
     }
-    setProgress(undefined);
+    running.set(undefined);
   };
   // Enter would otherwise submit the surrounding form.
   const onKeyDown = (/** @type {KeyboardEvent} */ event) => {
@@ -78,13 +104,9 @@ export function ImageUpload({ onAdded }) {
       ],
     progress && [
       el("label.field", el("span", progress.text), el("progress", { value: progress.fraction })),
-      progress.uploading && button("Cancel the upload", () => control.current.abort()),
+      progress.uploading && button("Cancel the upload", () => control.abort()),
     ],
-    el(
-      "div",
-      { role: "status" },
-      result instanceof Error ? refused(result) : result && el("p", signed("ok", result)),
-    ),
+    el("div", { role: "status" }, resultText(result)),
   );
 }
 
@@ -120,7 +142,7 @@ function send(file, { name, sha256 }, report, signal) {
     const xhr = new XMLHttpRequest();
     const show = (/** @type {number} */ sent) =>
       report({
-        text: `Uploading: ${size(sent)} of ${size(file.size)}. Keep this page open.`,
+        text: `Uploading: ${size(sent)} of ${size(file.size)}. Keep the console open.`,
         fraction: sent / file.size,
         uploading: sent < file.size,
       });

@@ -1,9 +1,9 @@
 // What becomes of a command that was given.
 
-import { get } from "../base/api.js";
+import { get, post } from "../base/api.js";
 import { capital, el, useEffect, useLayoutEffect, useRef, useState } from "../base/dom.js";
 import { allResources, clusterLook, nameOf, nodeLook, resourceLook } from "../base/looks.js";
-import { clock, HOUR_MS, now, pause } from "../base/time.js";
+import { clock, pause } from "../base/time.js";
 import { closeButton } from "./modal.js";
 import { refused } from "./panel.js";
 import { sign, signed, state } from "./signs.js";
@@ -11,36 +11,23 @@ import { sign, signed, state } from "./signs.js";
 /** @type {Record<ProgressLine["kind"], Sign>} */
 const SIGNS = { NOTE: "off", BEGAN: "next", DONE: "ok", FAILED: "bad" };
 
-/** @typedef {Answers["orders"] & { failedMigrations: () => Promise<OutageItem[]> }} Accepted */
-/** @typedef {{ events: ProgressLine[], settled?: boolean, failed?: OutageItem[], refusal?: Error }} Seen */
-
-/** The VM keeps running during these outages. */
-const WHILE_RUNNING = ["WRITES_FROZEN", "UPLINK_LOST"];
+/** @typedef {Answers["orders"] & { failedMigrations: () => Promise<string[]> }} Accepted */
+/** @typedef {{ events: ProgressLine[], settled?: boolean, failed?: string[], refusal?: Error }} Seen */
 
 /**
- * Call this before the command is sent. The returned function finds the new outages of the
- * resources that were to migrate live. It compares two reports, because clocks may differ.
+ * Call this before the command is sent. The returned function asks which of its live migrations
+ * have ended in a restart.
  * @param {PlanSummary["steps"]} steps
  * @returns {Promise<Accepted["failedMigrations"]>}
  */
 export async function expectMigrations(steps) {
-  const names = steps.filter((step) => step.action === "migrate").map((step) => step.subject);
-  const since = new Date(now() - HOUR_MS).toISOString();
-  const query = async () =>
-    (await get("outages", { since })).outages.filter(
-      ({ outage }) => names.includes(outage.service) && !WHILE_RUNNING.includes(outage.cause),
-    );
-  const key = (/** @type {OutageItem} */ { outage }) => `${outage.service} ${outage.began}`;
-  const earlier = names.length ? (await query().catch(() => undefined))?.map(key) : undefined;
-  return async () => (earlier ? (await query()).filter((one) => !earlier.includes(key(one))) : []);
-}
-
-/** A recovery can consist of several outages. The first one has the cause. @param {OutageItem[]} items */
-function failedMigration(items) {
-  const { service, resumedOn } = items[items.length - 1].outage;
-  const result = resumedOn ? `was restarted on ${resumedOn}` : "went down";
-  const text = `${service} ${result} instead of being migrated live: ${items[0].why}`;
-  return el("p", signed("bad", text));
+  const resources = steps.filter((step) => step.action === "migrate").map((step) => step.subject);
+  if (!resources.length) return async () => [];
+  const before = await post("migrations/check", { resources }).catch(() => undefined);
+  return async () =>
+    before
+      ? (await post("migrations/check", before.baseline)).interruptions
+      : ["The leader cannot report whether the migration was live. Check the timeline."];
 }
 
 /** Follows the cluster from a cursor until it has settled. @param {Accepted} accepted */
@@ -105,7 +92,7 @@ export function Progress({ accepted, command, status }) {
 
 /**
  * Shows the resulting state, because a finished command may have failed.
- * @param {Command} command @param {ClusterStatus} status @param {OutageItem[]} failed
+ * @param {Command} command @param {ClusterStatus} status @param {string[]} failed
  */
 function outcome({ order }, status, failed) {
   const resource = allResources(status).find(
@@ -114,7 +101,7 @@ function outcome({ order }, status, failed) {
   const node = status.nodes.find((n) => n.name === order.node);
   return [
     el("h3", "All actions have finished"),
-    [...Map.groupBy(failed, (item) => item.outage.service).values()].map(failedMigration),
+    failed.map((text) => el("p", signed("bad", text))),
     resource && el("p", `${nameOf(resource)}: `, state(resourceLook(resource))),
     node && el("p", `${node.name}: `, state(nodeLook(node, status))),
     el("p", `${status.cluster}: `, state(clusterLook(status))),

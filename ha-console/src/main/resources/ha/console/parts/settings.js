@@ -39,7 +39,7 @@ export function Settings({ tabs }) {
   const [refusal, setRefusal] = useState(/** @type {Error | undefined} */ (undefined));
   const [colours, keys] = [theme.use(), shortcuts.use()];
   useShortcuts(tabs, () => setOpen(true));
-  const who = `${me().user} · ${me().role.toLowerCase()}`;
+  const who = [me().user, me().role.toLowerCase()].filter(Boolean).join(" · ");
   const meanings = [
     ...tabs.map((tab, i) => [String(i + 1), tab.label]),
     ["/", "Search"],

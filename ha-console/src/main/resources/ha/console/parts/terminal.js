@@ -1,5 +1,7 @@
 // xterm.js, loaded on first use.
 
+import { loadLibrary } from "../base/assets.js";
+
 /** The control sequences that xterm.js repeats as often as their number says. */
 const REPEATED = [..."ILMSTZb"].map((final) => ({ final }));
 
@@ -10,23 +12,7 @@ const MAX_REPEATS = 255;
 const CELL_WIDTH_EM = 0.61;
 const MARGIN_PX = 60;
 
-/** @type {Promise<unknown> | undefined} */
-let loading;
-
-/** @param {string} tag @param {object} properties */
-const load = (tag, properties) =>
-  new Promise((onload, reject) => {
-    const onerror = () => reject(new Error("the terminal could not be loaded; reload the page"));
-    document.head.append(
-      Object.assign(document.createElement(tag), properties, { onload, onerror }),
-    );
-  });
-
-export const loadTerminal = () =>
-  (loading ??= Promise.all([
-    load("script", { src: "xterm/xterm.js" }),
-    load("link", { rel: "stylesheet", href: "xterm/xterm.css" }),
-  ]));
+export const loadTerminal = () => loadLibrary("xterm/xterm.js", "xterm/xterm.css");
 
 /** Call `loadTerminal` first. @param {HTMLElement} parent */
 export function openTerminal(parent) {

@@ -43,6 +43,7 @@ const DEFAULTS = {
   hypervisor: "",
   cpuModel: "",
   start: "true",
+  startOn: "",
 };
 
 /** No name in the library has a slash. */
@@ -87,7 +88,10 @@ function CreateForm({ servers, onStarted }) {
     cloudInit: login?.request,
     hypervisor: values.hypervisor || undefined,
     cpuModel: (!xen && values.cpuModel.trim()) || undefined,
-    settings: xen ? {} : SYSTEMS[values.system].settings,
+    settings: {
+      ...(xen ? {} : SYSTEMS[values.system].settings),
+      "start-on": (values.start && values.startOn) || undefined,
+    },
     setUpSsh: true,
     start: !!values.start,
   };
@@ -114,6 +118,12 @@ function CreateForm({ servers, onStarted }) {
       ),
     row(text("Memory in GiB", "memory"), text("CPUs", "cpus"), text("Disk in GiB", "disk")),
     place.fields,
+    values.start &&
+      servers.length > 1 &&
+      list("Start on", "startOn", [
+        ["", "The server with more free memory"],
+        ...servers.map(({ node }) => node),
+      ]),
     login?.fields,
     more(
       "More options",

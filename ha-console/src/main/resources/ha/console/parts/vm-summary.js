@@ -1,10 +1,7 @@
 // The address, the sizes, the load and the replicas of a VM.
 
-import { useAnswer } from "../base/answer.js";
-import { get } from "../base/api.js";
 import { migrate } from "../base/commands.js";
-import { counted, el, h, table, useRef } from "../base/dom.js";
-import { may } from "../base/live.js";
+import { counted, el, table } from "../base/dom.js";
 import { allResources, nameOf, nodesOf, settledNode } from "../base/looks.js";
 import { nodeLink, resourceLink } from "../base/route.js";
 import { size } from "../base/sizes.js";
@@ -12,8 +9,7 @@ import { duration, precise, rough } from "../base/time.js";
 import { offer } from "./offer.js";
 import { nothing } from "./panel.js";
 import { signed } from "./signs.js";
-
-const LOAD_INTERVAL_MS = 5000;
+import { percent, rate, usageOf, useUsage } from "./usage.js";
 
 /** @type {(label: string, ...value: Content[]) => Content} */
 const fact = (label, ...value) => [el("dt", label), el("dd", ...value)];
@@ -35,7 +31,7 @@ export function migrationText(resource) {
 /** @param {{ vm: VmFacts, resource: ResourceStatus }} props */
 export function Summary({ vm, resource }) {
   const { memoryBytes, cpus, disks, settings, file } = vm.details;
-  const node = settledNode(resource);
+  const measured = usageOf(resource, useUsage());
   const bytes = disks.reduce((sum, disk) => sum + (disk.detached ? 0 : (disk.bytes ?? 0)), 0);
   const special = settings.filter(
     ({ key, value }) => value && !["memory", "cpus", "iso"].includes(key),
@@ -52,9 +48,8 @@ export function Summary({ vm, resource }) {
         .filter(Boolean)
         .join(" · ") || "unknown",
     ),
-    node && may("OPERATOR")
-      ? h(Guest, { key: node, vm, node })
-      : vm.address && fact("IP address", configuredAddress(vm.address)),
+    fact("IP address", addresses(measured?.addresses ?? [], vm)),
+    settledNode(resource) && currentLoad(measured?.load ?? {}),
     fact("Live migration", migrationText(resource)),
     special.length > 0 &&
       fact("Settings", special.map(({ key, value }) => `${key}: ${value}`).join(" · ")),
@@ -65,59 +60,21 @@ export function Summary({ vm, resource }) {
 /** @param {string} address */
 const configuredAddress = (address) => [
   el("code", address),
-  el("span.aside", "set at creation; the guest may have changed it"),
+  el("span.aside", "set by cloud-init; the guest may have changed it"),
 ];
 
-/** @param {{ vm: VmFacts, node: string }} props */
-function Guest({ vm, node }) {
-  const previous = useRef(/** @type {GuestReport | undefined} */ (undefined));
-  const { answer, refusal } = useAnswer(
-    async () => {
-      const before = previous.current;
-      const now = await get("node-guest", { node, vm: vm.name });
-      previous.current = now;
-      return { now, before };
-    },
-    "",
-    ({ before }) => (before ? LOAD_INTERVAL_MS : 0),
-  );
-  if (!answer) {
-    const text = refusal ? `unknown: ${refusal.message}` : "loading…";
-    return [
-      fact("IP address", vm.address ? configuredAddress(vm.address) : text),
-      fact("Load", text),
-    ];
-  }
-  const { now, before } = answer;
-  const { cpus, memoryBytes } = now.counters;
-  /** Per second. @param {keyof GuestReport["counters"]} counter */
-  const rate = (counter) => {
-    const [to, from] = [now.counters[counter], before?.counters[counter]];
-    if (!before || to == null || from == null || to < from) return undefined;
-    return ((to - from) * 1000) / Math.max(1, Date.parse(now.at) - Date.parse(before.at));
-  };
-  const [cpu, read, written] = [rate("cpuMillis"), rate("readBytes"), rate("writtenBytes")];
-  const [received, sent] = [rate("receivedBytes"), rate("sentBytes")];
-  return [
-    fact("IP address", addresses(now, vm)),
-    fact(
-      "CPU load",
-      cpu === undefined || !cpus ? "measuring…" : `${Math.min(100, Math.round(cpu / 10 / cpus))}%`,
-    ),
-    !!memoryBytes && fact("Memory", `occupies ${size(memoryBytes)} on ${node}`),
-    read !== undefined && fact("Disk I/O", `${size(read)}/s read, ${size(written ?? 0)}/s written`),
-    received !== undefined &&
-      fact("Network", `${size(received)}/s received, ${size(sent ?? 0)}/s sent`),
-  ];
-}
+/** @param {MeasuredLoad} load */
+const currentLoad = ({ cpu, memory, diskRead, diskWrite, networkIn, networkOut }) => [
+  fact("CPU load", cpu == null ? "measuring…" : percent(cpu)),
+  !!memory && fact("Memory", `occupies ${size(memory)} on its server`),
+  diskRead != null && fact("Disk I/O", `${rate(diskRead)} read, ${rate(diskWrite ?? 0)} written`),
+  networkIn != null &&
+    fact("Network", `${rate(networkIn)} received, ${rate(networkOut ?? 0)} sent`),
+];
 
-/** @param {GuestReport} report @param {VmFacts} vm */
-function addresses({ addresses, fromAgent }, vm) {
-  if (addresses.length)
-    return [
-      addresses.map((address) => el("div", el("code", address))),
-      el("span.aside", fromAgent ? "reported by the guest" : "from the node's ARP table"),
-    ];
+/** @param {string[]} found @param {VmFacts} vm */
+function addresses(found, vm) {
+  if (found.length) return found.map((address) => el("div", el("code", address)));
   if (vm.address) return configuredAddress(vm.address);
   return ["unknown", el("span.aside", "A KVM guest reports it if qemu-guest-agent runs in it.")];
 }

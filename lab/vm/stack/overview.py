@@ -1,0 +1,96 @@
+"""The console's overview and graphs with eight VMs. Its screenshot is the one in the README."""
+
+import json
+import time
+
+from stack import layout, records
+from stack.backup_faults import PASSWORD_FILE, REPOSITORY
+from stack.browser import chromium
+from stack.chores import two_vms
+from stack.console_user import DIALOG, FILES, TOKEN, ConsoleUser, require, url
+from stack.scenarios import STOCK, scenario
+from stack.stock import SHARE
+from stack.two_disks import PLATFORM, hactl
+from stack.xen_tutorial import Run
+
+HALTING_BOOT_SECTOR = b"\xfa\xf4".ljust(510, b"\0") + b"\x55\xaa"
+MORE_VMS = {
+    "db": "--memory 256M --set disk-bus=scsi",
+    "dns": "--memory 64M --start-on alice",
+    "files": "--memory 128M --set disk-bus=sata",
+    "wiki": "--memory 96M",
+    "staging": "--memory 128M --no-start",
+    "template": "--memory 128M --no-start",
+}
+
+
+def create_vms(run: Run) -> None:
+    alice = run.lab.alice
+    two_vms(run)
+    if "template" in run.lab.hactl(alice, "vm list"):
+        return
+    (SHARE / "idle.raw").write_bytes(HALTING_BOOT_SECTOR.ljust(1 << 20, b"\0"))
+    for number, (vm, options) in enumerate(MORE_VMS.items(), 61):
+        guest = f"--image /mnt/idle.raw --disk 16M --cpus 1 --address 10.0.0.{number}/24 {PLATFORM}"
+        hactl(run, alice, f"vm create {vm} {guest} {options} --if-missing")
+    alice.must(f"hactl vm backup setup {REPOSITORY} --password-file {PASSWORD_FILE} --password-saved --schedule 12:00")
+    hactl(run, alice, "vm backup run")
+
+
+def new_token(run: Run, options: str) -> str:
+    return str(json.loads(run.lab.hactl(run.lab.alice, f"token create u{int(time.time())} {options} -o json"))["token"])
+
+
+def as_owner(user: ConsoleUser) -> None:
+    browser = user.browser
+    answers = ("6 of 8 VMs running", "All VMs are replicated", "All VMs are backed up", "Busiest VM", "Another VM fits")
+    for answer in answers:
+        browser.await_text(".verdict", answer)
+    require(browser.text(".server"), "alice online [2-4] VMs.*Storage.*bob online [2-4] VMs")
+    require(browser.text("tbody"), r"dns \S+ started on alice")
+    browser.save_screenshots("overview")
+    browser.click("Memory", "//thead")
+    browser.await_text("tbody", "^db")
+    user.go("VMs")
+    browser.await_text("tbody", "%")
+    browser.save_screenshots("vms")
+    user.go("VMs", "mail")
+    user.command("Move", "Move mail")
+    browser.click("Move", "//*[@class='heading']")
+    browser.await_text("dialog", "mail moves to .* and keeps running.*promote .*migrate mail.*demote ")
+    browser.click("Cancel", DIALOG)
+    marks = "return /backup of mail.*migration of mail/.test(document.body.textContent)"
+    browser.wait("the marks in the graphs", lambda: browser.run(marks))
+    browser.save_screenshots("vm")
+    browser.click(layout.other(records.latest("mail").node), "//main")
+    browser.await_text(".charts", "peak")
+    browser.save_screenshots("server")
+    browser.click("Patch servers")
+    user.preview()
+    browser.save_screenshots("patch")
+
+
+def overview(run: Run) -> None:
+    """The overview of eight VMs answers the owner's questions. A colleague can power off only one VM."""
+    create_vms(run)
+    hactl(run, run.lab.alice, "console --enable")
+    with chromium(FILES / "screenshots") as browser:
+        TOKEN.touch(0o600)
+        TOKEN.write_text(new_token(run, "--role admin"))
+        user = ConsoleUser(run, browser)
+        browser.open(url("alice"))
+        user.log_in("alice")
+        as_owner(user)
+        browser.open(url("bob"))
+        browser.fill("Token", new_token(run, "--vm wiki"))
+        browser.click("Log in")
+        browser.await_text("tbody td:first-child", "^wiki$")
+        browser.save_screenshots("colleague")
+        for button, confirmation, state in ("Power off", "Power wiki", "stopped"), ("Start", "Start wiki", "started"):
+            browser.click(button)
+            browser.click(confirmation, DIALOG)
+            browser.await_text("tbody", state)
+        require(" ".join(browser.errors()), "^$")
+
+
+scenario("overview", hosts=STOCK)(overview)
