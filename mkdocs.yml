@@ -135,6 +135,7 @@ nav:
           - docs/development/fuzzing.md
           - lab/README.md
           - docs/development/labs.md
+          - docs/development/measurements.md
           - docs/development/component-tests.md
       - Design decisions:
           - docs/development/adr/0001-record-architecture-decisions.md

@@ -4,7 +4,7 @@
 
   <groupId>ha</groupId>
   <artifactId>ha</artifactId>
-  <version>1.1.0-SNAPSHOT</version>
+  <version>1.1.0</version>
   <packaging>pom</packaging>
   <name>ha</name>
   <description>High-availability cluster resource manager</description>
@@ -65,6 +65,7 @@
     <java-diff-utils.version>4.16</java-diff-utils.version>
     <!-- CVE-2026-22028 affects every later version that exists as a webjar (10.26.6 to 10.28.0). -->
     <preact.version>10.26.4</preact.version>
+    <uplot.version>1.6.30</uplot.version>
     <xterm.version>4.9.0</xterm.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.52.0</errorprone.version>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>ha</groupId>
     <artifactId>ha</artifactId>
-    <version>1.1.0-SNAPSHOT</version>
+    <version>1.1.0</version>
   </parent>
   <artifactId>ha-distribution</artifactId>
   <packaging>pom</packaging>
@@ -30,6 +30,7 @@
     <!-- Shipped inside ha-picocli and ha-console. Listed only for the SBOM; src/assembly/unpacked.xml excludes them. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>xterm</artifactId><version>${xterm.version}</version><scope>runtime</scope></dependency>
   </dependencies>
 
@@ -134,6 +135,9 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
+                <exec executable="${project.basedir}/moved-pages" failonerror="true">
+                  <arg value="${project.build.directory}/ha/docs"/>
+                </exec>
                 <property name="manual.classes" refid="maven.compile.classpath"/>
                 <exec executable="${project.basedir}/make-manual" failonerror="true">
                   <arg value="${manual.classes}"/>

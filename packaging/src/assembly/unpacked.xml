@@ -12,6 +12,7 @@
       <excludes>
         <exclude>info.picocli:picocli</exclude>
         <exclude>org.webjars.npm:preact</exclude>
+        <exclude>org.webjars.npm:uplot</exclude>
         <exclude>org.webjars.npm:xterm</exclude>
       </excludes>
       <fileMode>0644</fileMode>
