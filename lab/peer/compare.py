@@ -13,7 +13,7 @@ and only when the node that the former took is back: both labs share the process
 The first set of rows uses BMCs that cut the power immediately. The second set (--slow runs of each fault) uses BMCs
 that take --latency seconds, and gives each stack the shortest fence delay with which one node survives a split.
 
-Needs root and the packages that docs/concepts/performance.md lists.
+Needs root and the packages that docs/development/measurements.md lists.
 HA_HOME names an unpacked distribution or a built checkout;
 the default is this checkout. Raw figures go to FILE as JSON, a table to standard output.
 

@@ -34,6 +34,8 @@ def vlan(run: Run) -> None:
         hactl(run, lab.alice, f"migrate build --to {host.must('hostname').strip()} --yes --timeout 10min")
         client.must(in_vlan("ping -c 1 -w 10 10.0.0.52"), PATIENCE)
         client.must("! ping -c 1 -w 3 10.0.0.52")
+    lab.bob.must("ip link set hv20-br0 down; ip link set hb20-br0 down")
+    lab.alice.must(in_vlan("ping -c 1 -w 10 10.0.0.52"), PATIENCE)
     hactl(run, lab.alice, "vm remove build --delete-disks --confirm build")
 
 

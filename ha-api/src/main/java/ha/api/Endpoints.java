@@ -40,7 +40,6 @@ import ha.api.job.VmMessages.OfGuest;
 import ha.api.job.VmMessages.OfVm;
 import ha.api.job.VmMessages.VmChoices;
 import ha.api.job.VmMessages.VmDetails;
-import ha.api.job.VmMessages.VmList;
 import ha.api.job.VmResizePlan;
 import ha.api.job.VmResizeRequest;
 import ha.model.job.Job;

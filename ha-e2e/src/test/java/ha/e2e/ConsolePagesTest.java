@@ -151,7 +151,7 @@ class ConsolePagesTest {
     browser.press(Keys.ESCAPE);
     browser.awaitText("main", "You can reboot or power off " + node + " now");
 
-    browser.press("5");
+    browser.press("6");
     browser.awaitText("tbody tr", "it's the fan");
     assertThat(browser.barriers()).isEmpty();
     assertThat(cluster.hactl("bob", "unstandby", node).exitCode()).isZero();

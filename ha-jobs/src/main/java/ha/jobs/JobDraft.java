@@ -163,4 +163,14 @@ public final class JobDraft {
     job = Optional.of(next);
     entries.add(new LedgerEntry.JobChanged(context.at(), next, reason));
   }
+
+  /** For a job that frees the name of a VM. */
+  public void warnAboutTokens(ResourceId vm) {
+    context().record().consoleAccess().tokens().stream()
+        .filter(token -> token.vms().contains(vm))
+        .forEach(token ->
+            warnings.add(
+                "A token applies to the next VM named %s too. Run: hactl token revoke %s"
+                    .formatted(vm, token.name())));
+  }
 }

@@ -54,15 +54,15 @@ public record SeedChange(CloudInitSeed seed, VmRecord old, VmRecord next) {
         Stream.<Predicate<VmDevice>>of(
                 one -> text.contains(one.address()),
                 one -> former.map(VmDevice::name).equals(Optional.of(one.name())),
-                one -> !old.spec().networks().contains(one.name()) || changes("address"))
+                one ->
+                    !old.spec().networks().contains(one.name())
+                        || changes("address", "gateway", "dns"))
             .flatMap(fits -> networks.stream().filter(fits))
             .findFirst();
     if (!changes("address", "gateway", "dns")) {
       return former.flatMap(was -> nic.map(now -> text.replace(was.address(), now.address())));
     }
-    if (!text.isEmpty()
-        && !text.contains("\"dhcp4\"")
-        && Stream.of(old, next).allMatch(vm -> vm.spec().value("cloud-init.address").isEmpty())) {
+    if (omitsStaticAddress()) {
       throw new InvalidVmException(
           "the guest has a static address that its settings omit; also set cloud-init.address");
     }
@@ -70,14 +70,38 @@ public record SeedChange(CloudInitSeed seed, VmRecord old, VmRecord next) {
         new CloudInitFiles(next).networkConfig(one, text.contains(CloudInitFiles.DHCP_IDENTIFIER)));
   }
 
-  /** A new instance would otherwise get new host keys, and lose its password logins. */
-  private Map<String, Object> userData(String guest) {
+  /** Whether only the seed has the guest's static address. */
+  public boolean omitsStaticAddress() {
+    String text = seed.files().getOrDefault(NETWORK_CONFIG, "");
+    return !text.isEmpty()
+        && !text.contains("\"dhcp4\"")
+        && Stream.of(old, next).allMatch(vm -> vm.spec().value("cloud-init.address").isEmpty());
+  }
+
+  /** A clone keeps the logins of its original, but gets its own identity and host keys. */
+  public CloudInitSeed forClone() {
+    CloudInitSeed fresh = new CloudInitFiles(next).seed(true);
+    Map<String, Object> data = logins();
+    data.keySet().removeAll(List.of("ssh_deletekeys", "bootcmd"));
+    SortedMap<String, String> files = new TreeMap<>(fresh.files());
+    files.put(USER_DATA, HEADER + CloudInitFiles.text(data));
+    return new CloudInitSeed(fresh.path(), files);
+  }
+
+  /** A new instance would otherwise lose its password logins. */
+  private Map<String, Object> logins() {
     Map<String, Object> data = read(USER_DATA);
     data.putAll(new CloudInitFiles(next).userData());
     data.remove("ssh_pwauth");
     Map<String, Object> user = mapping(data.getOrDefault("user", Map.of()));
     user.put("lock_passwd", false);
     data.put("user", user);
+    return data;
+  }
+
+  /** A new instance would otherwise get new host keys. */
+  private Map<String, Object> userData(String guest) {
+    Map<String, Object> data = logins();
     data.put("ssh_deletekeys", false);
     // A guest that has not booted yet still has the keys of its image or its original.
     String script =

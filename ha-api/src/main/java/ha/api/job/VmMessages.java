@@ -1,6 +1,5 @@
 package ha.api.job;
 
-import ha.api.ResourceStatus;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.vm.HypervisorType;
@@ -139,7 +138,4 @@ public interface VmMessages {
 
   /** An LVM volume group. */
   record FreeSpace(String name, long freeBytes) {}
-
-  /** The VMs, as the cluster status has them. */
-  record VmList(List<ResourceStatus> vms) {}
 }

@@ -74,7 +74,8 @@ final class CloneAndRenameTest {
         .map(ManagedVolume::bytes)
         .isEqualTo(original.disks().stream().map(ManagedVolume::bytes).toList());
     assertThat(cluster.volume(SHOP).seed().orElseThrow().files().toString())
-        .contains(copy.uuid(), "shop", "10.0.0.6");
+        .contains(copy.uuid(), "shop", "10.0.0.6", "\"lock_passwd\":false")
+        .doesNotContain("ssh_pwauth", "ssh_deletekeys");
     assertThat(cluster.volume(WEB)).isEqualTo(original);
     assertThat(
             Stream.concat(plan.steps().stream(), plan.rollback().stream())

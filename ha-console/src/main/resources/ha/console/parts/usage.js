@@ -9,6 +9,7 @@ import { size } from "../base/sizes.js";
 import { nothing } from "./panel.js";
 import { signed, state } from "./signs.js";
 
+const MIN_DISK_BYTES = 2 ** 30;
 const INTERVAL_MS = 10_000;
 
 export const useUsage = () =>
@@ -94,23 +95,29 @@ export function Servers({ status, usage, show = gauges }) {
 /** Answers whether another VM fits. @param {ClusterStatus} status @param {ClusterUsage} usage */
 export function room(status, { spareMemoryBytes: memory, spareDiskBytes: disk }) {
   const several = status.nodes.length - status.witnesses.length > 1;
+  const full = disk != null && disk < MIN_DISK_BYTES;
   if (memory == null)
     return signed(
       "off",
       "The room for another VM is unknown until all servers report their memory",
     );
-  if (memory <= 0 || disk === 0)
+  if (memory <= 0 || full)
     return signed(
       "doubtful",
       "No other VM fits: ",
-      disk === 0
+      full
         ? "the storage is full"
         : `${size(-memory)} of memory ${several ? "would be missing if a server failed" : "is missing"}`,
+    );
+  if (disk == null)
+    return signed(
+      "off",
+      `${size(memory)} of memory is left for another VM, but the free storage is unknown`,
     );
   return signed(
     "ok",
     `Another VM fits with up to ${size(memory)} of memory`,
-    disk && ` and ${size(disk)} of disk`,
+    ` and ${size(disk)} of disk`,
     several && ", even if a server fails",
   );
 }

@@ -35,7 +35,6 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
   /** Apple's systems refuse a certificate that lasts longer than 825 days. */
   private static final Duration LIFETIME = Duration.ofDays(800);
 
-  private static final long MIN_FREE_BYTES = 1 << 20;
   private static final Duration RENEWED_BEFORE = Duration.ofDays(7);
 
   /** The type of a subject alternative name (RFC 5280, 4.2.1.6). */
@@ -59,23 +58,25 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
         .ifPresent(bound -> hosts.add(bound.getHostAddress()));
     Optional<ServerCertificate> former =
         Files.exists(own) ? Optional.of(read(own, own)) : Optional.empty();
-    if (former.isPresent()) {
-      ServerCertificate kept = former.get();
-      Instant end = kept.certificate().getNotAfter().toInstant();
-      // A certificate that was created while the clock was ahead is not valid yet.
-      boolean valid = !kept.certificate().getNotBefore().toInstant().isAfter(Instant.now());
-      if (valid
-          && Instant.now().plus(RENEWED_BEFORE).isBefore(end)
-          // A full disk must not lock the user out because of a missing name.
-          && (kept.covers(hosts) || own.toFile().getUsableSpace() < MIN_FREE_BYTES)) {
-        return kept;
-      }
+    // A certificate that was created while the clock was ahead is not valid yet.
+    Optional<ServerCertificate> valid =
+        former.filter(kept ->
+            !kept.certificate().getNotBefore().toInstant().isAfter(Instant.now())
+                && Instant.now()
+                    .plus(RENEWED_BEFORE)
+                    .isBefore(kept.certificate().getNotAfter().toInstant()));
+    if (valid.isPresent() && valid.get().covers(hosts)) {
+      return valid.get();
     }
     // A change of these causes no renewal, because virtual IPs come and go.
     ownAddresses().forEach(address -> hosts.add(address.getHostAddress()));
-    ServerCertificate made = ServerCertificate.create("had on " + node, LIFETIME, hosts, former);
-    PrivateFiles.replaceForGood(own, made.pem().getBytes(StandardCharsets.US_ASCII));
-    return made;
+    try {
+      ServerCertificate made = ServerCertificate.create("had on " + node, LIFETIME, hosts, former);
+      PrivateFiles.replaceForGood(own, made.pem().getBytes(StandardCharsets.US_ASCII));
+      return made;
+    } catch (IOException e) {
+      return valid.orElseThrow(() -> e); // A missing name must not close the console.
+    }
   }
 
   static ServerCertificate read(Path certificate, Path key) throws IOException {

@@ -1,5 +1,6 @@
 package ha.policy.explanation;
 
+import ha.model.definition.MigrationVolumes;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
@@ -210,7 +211,7 @@ final class BanExplainer {
     String other = partner.get().value();
     return switch (together.bond()) {
       case WISHES -> wish(reason, together.other(), resource, node);
-      case NOT_PROMOTED -> notPromoted(reason, other, node);
+      case NOT_PROMOTED -> notPromoted(reason, resource, other, node);
       case NOWHERE ->
           plain(
               reason,
@@ -222,7 +223,10 @@ final class BanExplainer {
     };
   }
 
-  private Cause notPromoted(Reason reason, String other, NodeName node) {
+  private Cause notPromoted(Reason reason, ResourceId resource, String other, NodeName node) {
+    // A VM takes its own volume along.
+    String moved =
+        MigrationVolumes.of(known.definitions).containsValue(resource) ? resource.value() : other;
     boolean elsewhere = known.decisions(other).stream().anyMatch(known::isPromoted);
     return plain(
         reason,
@@ -230,7 +234,7 @@ final class BanExplainer {
             + other
             + (elsewhere ? ", which is on another node" : ", but no instance is promoted")
             + cited(reason),
-        elsewhere ? Remedy.hactl("migrate", other, "--to", node) : Remedy.hactl("explain", other));
+        elsewhere ? Remedy.hactl("migrate", moved, "--to", node) : Remedy.hactl("explain", other));
   }
 
   private Cause there(Reason reason, String other) {

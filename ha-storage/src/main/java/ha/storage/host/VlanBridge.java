@@ -1,5 +1,6 @@
 package ha.storage.host;
 
+import java.util.Optional;
 import ha.model.vm.NetworkBridges;
 import ha.model.vm.VlanNetwork;
 import java.io.IOException;
@@ -20,10 +21,22 @@ public record VlanBridge(StorageTools tools, VlanNetwork vlan) {
   /** Returns false if nothing had to change. It then starts no program. */
   public boolean create() throws IOException, InterruptedException {
     synchronized (CREATING) {
-      if (list(vlan.bridge() + "/brif").contains(vlan.port())) {
+      List<String> lower = list(vlan.port());
+      Optional<String> carrier =
+          list(vlan.parent() + "/brif").stream()
+              .filter(port -> lower.contains("lower_" + port))
+              .findFirst();
+      // The kernel sets the port down and up together with the interface below it.
+      if (carrier.isPresent()
+          && list(vlan.bridge() + "/brif").contains(vlan.port())
+          && isUp(vlan.bridge())
+          && (isUp(vlan.port()) || !isUp(carrier.get()))) {
         return false;
       }
       String uplink = uplink();
+      if (carrier.isEmpty() && !lower.isEmpty()) {
+        tools.run("ip", "link", "delete", "dev", vlan.port()); // The bridge has got another uplink.
+      }
       add(vlan.port(), "link", uplink, "type", "vlan", "id", Integer.toString(vlan.tag()));
       add(vlan.bridge(), "type", "bridge", "forward_delay", "0");
       tools.run("ip", "link", "set", "dev", vlan.port(), "master", vlan.bridge());
@@ -75,6 +88,10 @@ public record VlanBridge(StorageTools tools, VlanNetwork vlan) {
       }
     }
     return ports.getFirst();
+  }
+
+  private boolean isUp(String name) throws IOException, InterruptedException {
+    return Integer.decode(tools.host().read(NET + name + "/flags").orElse("0").strip()) % 2 == 1;
   }
 
   private List<String> list(String path) throws IOException, InterruptedException {

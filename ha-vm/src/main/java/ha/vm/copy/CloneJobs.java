@@ -1,5 +1,6 @@
 package ha.vm.copy;
 
+import ha.vm.SeedChange;
 import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.api.VmErrors;
@@ -166,13 +167,11 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
                     copy.spec(blank),
                     VolumeRequest.ChangeVm.of(name, request.settings(), List.of())));
     VmRecord vm = copy.record(spec, old.platform(), blank);
+    Optional<SeedChange> seed = source.volume().seed().map(files -> new SeedChange(files, old, vm));
     DiskChanges disks = new DiskChanges(preflight);
     ManagedVolume volume =
         disks.create(
-            volumeName,
-            target,
-            sizes,
-            one -> one.withSeed(source.volume().seed().map(seed -> copy.seed(seed, vm))));
+            volumeName, target, sizes, one -> one.withSeed(seed.map(SeedChange::forClone)));
     VmOptions.requireStorable(List.of(vm, volume));
     disks.reserved().forEach(draft::record);
 
@@ -187,7 +186,7 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
             disks.preparation(), JobAction.FILL_FROM_SNAPSHOT, Optional.of(source.node())));
     source.steps().ifPresent(snapshot -> job.add(snapshot.delete()));
     job.undoneBy(undo).add(disks.completion()).byLeader(JobAction.RECORD_VM);
-    boolean start = starts(request, copy.withSameAddress(spec), volume.seed().isPresent());
+    boolean start = starts(request, copy.withSameAddress(spec), seed);
     new NewVmPlacement(draft.context(), vm, volume.nodes()).check(start);
     if (start) {
       job.byLeader(JobAction.WAIT_UNTIL_VM_STARTED);
@@ -231,9 +230,16 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
   }
 
   /** Two running guests with one address would both be unreachable. */
-  private boolean starts(CloneVm request, Optional<VmRecord> rival, boolean cloudInit)
+  private boolean starts(CloneVm request, Optional<VmRecord> rival, Optional<SeedChange> seed)
       throws Refusal {
-    boolean start = request.start().orElse(cloudInit && rival.isEmpty());
+    boolean cloudInit = seed.isPresent();
+    boolean losesAddress = seed.filter(SeedChange::omitsStaticAddress).isPresent();
+    boolean start = request.start().orElse(cloudInit && rival.isEmpty() && !losesAddress);
+    if (losesAddress) {
+      draft.warnings.add(
+          "The original has a static address, but the clone uses DHCP. To change that, add"
+              + " --address.");
+    }
     if (!cloudInit
         && request.settings().keySet().stream().anyMatch(key -> key.startsWith("cloud-init."))) {
       throw Refusal.invalid(

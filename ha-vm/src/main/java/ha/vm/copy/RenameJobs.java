@@ -61,6 +61,7 @@ public record RenameJobs(JobDraft draft) {
     VmRecord vm = new SnapshotRequests(draft).configured(request.name());
     VmOptions.requireName(request.newName());
     draft.check(configuration(draft.context(), vm, request.newName()));
+    draft.warnAboutTokens(vm.name());
     Preflight preflight = new Preflight(draft);
     ManagedVolume volume = new KnownVolumes(preflight).idle(vm.volume());
     new VmHosts(preflight, preflight.available(volume.nodes()), Optional.of(vm.hypervisor()))

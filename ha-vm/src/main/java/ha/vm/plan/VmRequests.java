@@ -355,6 +355,7 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
     ResourceId name = request.name();
     requireVm(name);
     draft.check(new VmEntry(context, name).removed());
+    draft.warnAboutTokens(name);
     PlanBuilder job =
         new PlanBuilder(VmTarget.of(name))
             .byLeader(JobAction.STOP_VM, JobAction.REMOVE_VM)

@@ -87,7 +87,7 @@ public final class UsageWatch {
         tasks.repeatWhile(
             "free-space", QUERY_INTERVAL, Urgency.DEFERRABLE, this::isNeeded, this::query);
     tasks.onChange((before, after) -> {
-      if (!before.record().volumes().equals(after.record().volumes())) {
+      if (after.record().activeJobs().count() < before.record().activeJobs().count()) {
         space.runSoon();
       }
       if (after.definitions().isEmpty() || !isNeeded(after)) {

@@ -71,10 +71,9 @@ final class VmSummaries {
         spec.flatMap(typed -> typed.value("cloud-init.address"))
             .map(address -> address.split("/", 2)[0]),
         spec.flatMap(typed -> typed.value(VmSpec.DESCRIPTION)),
-        (own.isEmpty() ? needed : own)
-            .stream()
-                .map(volume -> replication(volume.child().id()))
-                .max(Comparator.comparing(VmReplication::state)),
+        needed.stream()
+            .map(volume -> replication(volume.child().id()))
+            .max(Comparator.comparing(VmReplication::state)),
         own.stream().map(ResourceDefinition::id).toList());
   }
 

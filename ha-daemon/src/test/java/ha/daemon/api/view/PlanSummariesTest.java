@@ -2,9 +2,11 @@ package ha.daemon.api.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.Order;
 import ha.daemon.api.HandlerScene;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.AgentRef;
 import ha.model.plan.Decision;
 import ha.model.plan.PlacementProblems;
 import ha.model.plan.Plan;
@@ -13,8 +15,10 @@ import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.plan.Problem;
 import ha.model.plan.Problem.Severity;
 import ha.model.plan.Reason;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +77,69 @@ final class PlanSummariesTest extends HandlerScene {
         .containsExactly("disk:1", "vm");
     assertThat(interrupted(decision("other:1", Decision.Kind.DEMOTE), migration))
         .containsExactly("other:1");
+  }
+
+  @Test
+  void stepsFollowTheOrderOfTheirActions() {
+    activeConfig = read(YAML + "  vm: {agent: xen, with: {config: /vm.cfg}}\n");
+    Plan next =
+        new Plan(
+            List.of(),
+            List.of(
+                decision("disk:0", Decision.Kind.DEMOTE),
+                decision("disk:1", Decision.Kind.PROMOTE),
+                decision("vm", Decision.Kind.MIGRATE)),
+            List.of(
+                action("disk:0", "demote"),
+                action("disk:1", "promote"),
+                action("vm", "migrate_to")),
+            List.of(new Plan.Ordering(2, 0), new Plan.Ordering(1, 2)),
+            List.of());
+
+    assertThat(PlanSummaries.of(next, leading()).steps())
+        .map(step -> step.effect().orElse(step.action()))
+        .containsExactly("promote", "vm moves to bob and keeps running", "demote");
+  }
+
+  @Test
+  void aRestartIsNotShownAsAStop() {
+    activeConfig = read(YAML + "  vm: {agent: xen, with: {config: /vm.cfg}}\n");
+    Plan next =
+        new Plan(
+            List.of(),
+            List.of(decision("vm", Decision.Kind.STOP)),
+            List.of(),
+            List.of(),
+            List.of());
+
+    assertThat(
+            PlanSummaries.of(
+                    next, leading(), Optional.of(new Order.RestartOrder(new ResourceId("vm"), "")))
+                .steps())
+        .map(step -> step.action() + ": " + step.effect().orElse(""))
+        .containsExactly("restart: vm shuts down and boots again");
+  }
+
+  private static PlannedAction action(String name, String operation) {
+    ResourceId id = new ResourceId(name);
+    return new PlannedAction.Operation(
+        id,
+        id,
+        AgentRef.builtIn("dummy"),
+        operation,
+        ALICE,
+        Duration.ZERO,
+        Duration.ZERO,
+        false,
+        0,
+        new TreeMap<>(),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        Optional.empty(),
+        Optional.empty(),
+        0,
+        false,
+        Reason.of("test", ""));
   }
 
   private static Decision decision(String name, Decision.Kind kind) {
