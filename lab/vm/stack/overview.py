@@ -1,7 +1,6 @@
 """The console's overview and graphs with eight VMs. Its screenshot is the one in the README."""
 
 import json
-import time
 
 from stack import layout, records
 from stack.backup_faults import PASSWORD_FILE, REPOSITORY
@@ -37,14 +36,15 @@ def create_vms(run: Run) -> None:
     hactl(run, alice, "vm backup run")
 
 
-def new_token(run: Run, options: str) -> str:
-    return str(json.loads(run.lab.hactl(run.lab.alice, f"token create u{int(time.time())} {options} -o json"))["token"])
+def new_token(run: Run, name: str, options: str) -> str:
+    run.lab.ask(run.lab.alice, f"token revoke {name}")
+    return str(json.loads(run.lab.hactl(run.lab.alice, f"token create {name} {options} -o json"))["token"])
 
 
 def as_owner(user: ConsoleUser) -> None:
     browser = user.browser
     answers = ("6 of 8 VMs running", "All VMs are replicated", "All VMs are backed up", "Busiest VM", "Another VM fits")
-    for answer in answers:
+    for answer in (*answers, "Failover is ready"):
         browser.await_text(".verdict", answer)
     require(browser.text(".server"), "alice online [2-4] VMs.*Storage.*bob online [2-4] VMs")
     require(browser.text("tbody"), r"dns \S+ started on alice")
@@ -59,7 +59,7 @@ def as_owner(user: ConsoleUser) -> None:
     browser.click("Move", "//*[@class='heading']")
     browser.await_text("dialog", "mail moves to .* and keeps running.*promote .*migrate mail.*demote ")
     browser.click("Cancel", DIALOG)
-    marks = "return /backup of mail.*migration of mail/.test(document.body.textContent)"
+    marks = "return /migration of mail.*backup of mail/.test(document.body.textContent)"
     browser.wait("the marks in the graphs", lambda: browser.run(marks))
     browser.save_screenshots("vm")
     browser.click(layout.other(records.latest("mail").node), "//main")
@@ -67,6 +67,7 @@ def as_owner(user: ConsoleUser) -> None:
     browser.save_screenshots("server")
     browser.click("Patch servers")
     user.preview()
+    require(browser.text("dialog"), "^(?!.*are not VMs)")
     browser.save_screenshots("patch")
 
 
@@ -76,13 +77,13 @@ def overview(run: Run) -> None:
     hactl(run, run.lab.alice, "console --enable")
     with chromium(FILES / "screenshots") as browser:
         TOKEN.touch(0o600)
-        TOKEN.write_text(new_token(run, "--role admin"))
+        TOKEN.write_text(new_token(run, "owner", "--role admin"))
         user = ConsoleUser(run, browser)
         browser.open(url("alice"))
         user.log_in("alice")
         as_owner(user)
         browser.open(url("bob"))
-        browser.fill("Token", new_token(run, "--vm wiki"))
+        browser.fill("Token", new_token(run, "colleague", "--vm wiki"))
         browser.click("Log in")
         browser.await_text("tbody td:first-child", "^wiki$")
         browser.save_screenshots("colleague")

@@ -2,7 +2,7 @@
 
 import { el, h, useLayoutEffect, useRef } from "./base/dom.js";
 import * as live from "./base/live.js";
-import { clusterLook } from "./base/looks.js";
+import { clusterLook, notableOverrides } from "./base/looks.js";
 import { shortcuts, theme } from "./base/preferences.js";
 import { address, route } from "./base/route.js";
 import { OwnVms } from "./pages/own-vms.js";
@@ -44,6 +44,7 @@ function Console({ status, stale }) {
   const pages = PAGES.filter((page) => live.may(page.role ?? "VIEWER"));
   const tabs = pages.filter((page) => page.label);
   const page = pages.find((one) => one.path === path);
+  const overrides = notableOverrides(status);
   const first = useRef(true);
   useLayoutEffect(() => {
     if (!first.current) toContent();
@@ -68,9 +69,7 @@ function Console({ status, stale }) {
                 "aria-keyshortcuts": keys ? i + 1 : undefined,
               },
               tab.label,
-              tab.path === "orders" &&
-                status.overrides.length > 0 &&
-                el("span.count", status.overrides.length),
+              tab.path === "orders" && overrides.length > 0 && el("span.count", overrides.length),
             ),
           ),
         ),

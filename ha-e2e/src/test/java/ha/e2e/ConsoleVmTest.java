@@ -172,6 +172,10 @@ class ConsoleVmTest {
   }
 
   private static void resize(Browser browser, TestCluster cluster) {
+    browser.click("Restart");
+    browser.awaitText("dialog", "guest shuts down and boots again");
+    browser.press(Keys.ESCAPE);
+    browser.await("the dialog is closed", "!document.querySelector('dialog')");
     browser.click("Resize");
     browser.await(
         "the current size is shown", "document.querySelector('dialog input')?.value === '0.0625'");

@@ -21,9 +21,15 @@ import java.util.stream.Stream;
 /**
  * Brings a change of a VM to its guest's cloud-init. The files are edited, because the settings of
  * a converted VM exist only there.
+ *
+ * @param byCommand true if a missing setting was removed on purpose
  */
-public record SeedChange(CloudInitSeed seed, VmRecord old, VmRecord next) {
+public record SeedChange(CloudInitSeed seed, VmRecord old, VmRecord next, boolean byCommand) {
   private static final String INSTANCE = "instance-id";
+
+  public SeedChange(CloudInitSeed seed, VmRecord old, VmRecord next) {
+    this(seed, old, next, false);
+  }
 
   /** Empty if the seed still fits. */
   public Optional<CloudInitSeed> result() throws InvalidVmException {
@@ -116,7 +122,9 @@ public record SeedChange(CloudInitSeed seed, VmRecord old, VmRecord next) {
    * A file may omit the whole section once the VM exists, as it could before changes had an effect.
    */
   private boolean changes(String... keys) {
-    return next.spec().values().keySet().stream().anyMatch(key -> key.startsWith("cloud-init."))
+    return (byCommand
+            || next.spec().values().keySet().stream()
+                .anyMatch(key -> key.startsWith("cloud-init.")))
         && Stream.of(keys)
             .map("cloud-init."::concat)
             .anyMatch(key -> !old.spec().value(key).equals(next.spec().value(key)));

@@ -175,6 +175,17 @@ final class CloneAndRenameTest {
     assertThat(move.to()).contains(new NodeName(expected));
   }
 
+  @Test
+  void removingTheLastCloudInitSettingsSwitchesToDhcp() throws Refusal {
+    cluster.submit(
+        VolumeRequest.ChangeVm.of(WEB, Map.of(), List.of("cloud-init.address", "cloud-init.user")));
+    cluster.finish();
+
+    assertThat(cluster.volume(WEB).seed().orElseThrow().files().toString())
+        .contains("dhcp4")
+        .doesNotContain("10.0.0.5");
+  }
+
   private static VolumeRequest copy(Map<String, String> settings, Optional<Boolean> start) {
     return new VolumeRequest.CloneVm(WEB, SHOP, Optional.empty(), new TreeMap<>(settings), start);
   }

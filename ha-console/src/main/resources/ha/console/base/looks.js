@@ -135,6 +135,12 @@ export function downServices(status) {
   return down.filter(({ service }) => !volumes.includes(service));
 }
 
+/** A stopped VM is normal, and its own row shows it. @param {ClusterStatus} status */
+export const notableOverrides = (status) =>
+  status.overrides.filter(
+    ({ override: o }) => o.type !== "TargetRole" || !vmNamed(status, o.resource),
+  );
+
 /** Of a copy, "disk:1", the name of its resource. @param {string} id */
 export const baseOf = (id) => id.replace(/:\d+$/, "");
 

@@ -11,6 +11,7 @@ import {
   downServices,
   nameOf,
   nodesOf,
+  notableOverrides,
   resourceLook,
   withParts,
 } from "../base/looks.js";
@@ -70,10 +71,7 @@ function VmOverview({ status }) {
   const vms = allVms(status);
   const folded = vms.flatMap(({ id, vm }) => [id, ...(vm?.ownResources ?? [])]);
   const resources = status.resources.filter(({ id }) => all || !folded.includes(id));
-  // The VM's row shows that it is stopped.
-  const overrides = status.overrides.filter(
-    ({ override: o }) => o.type !== "TargetRole" || !vms.some(({ id }) => id === o.resource),
-  );
+  const overrides = notableOverrides(status);
   return [
     h(
       Alone,

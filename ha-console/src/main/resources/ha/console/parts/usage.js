@@ -116,8 +116,8 @@ export function room(status, { spareMemoryBytes: memory, spareDiskBytes: disk })
     );
   return signed(
     "ok",
-    `Another VM fits with up to ${size(memory)} of memory`,
-    ` and ${size(disk)} of disk`,
+    `Another VM fits: ${size(memory)} memory`,
+    ` and ${size(disk)} disk`,
     several && ", even if a server fails",
   );
 }

@@ -1,7 +1,7 @@
 // One row for each VM, and the summary of all rows.
 
 import { counted, el, some } from "../base/dom.js";
-import { allVms, nameOf, resourceLook } from "../base/looks.js";
+import { allVms, nameOf, nodesOf, resourceLook } from "../base/looks.js";
 import { resourceLink } from "../base/route.js";
 import { size } from "../base/sizes.js";
 import { ago, now } from "../base/time.js";
@@ -127,11 +127,20 @@ export function backupSummary(vms, status) {
 
 /** @param {ResourceStatus[]} vms @param {ClusterUsage} usage */
 export function busiest(vms, usage) {
+  const unknown = vms.filter(
+    (vm) => nodesOf(vm).length && usageOf(vm, usage)?.load.cpu == null,
+  ).length;
   const [top] = vms
     .flatMap((vm) => usageOf(vm, usage) ?? [])
     .sort((a, b) => (b.load.cpu ?? 0) - (a.load.cpu ?? 0));
   return (
     top?.load.cpu != null &&
-    signed("next", "Busiest VM: ", resourceLink(top.vm), ` at ${percent(top.load.cpu)} CPU`)
+    signed(
+      "next",
+      "Busiest VM: ",
+      resourceLink(top.vm),
+      ` at ${percent(top.load.cpu)} CPU`,
+      unknown > 0 && ` (${unknown} not measured)`,
+    )
   );
 }

@@ -12,7 +12,8 @@ import java.util.Optional;
  */
 public record PendingChange(String key, Optional<String> running, Optional<String> configured) {
   public String text() {
-    return key + ": " + running.orElse("none") + " -> " + configured.orElse("none");
+    String absent = key.endsWith("bus") ? "default" : "none";
+    return key + ": " + running.orElse(absent) + " -> " + configured.orElse(absent);
   }
 
   /** False if the guest has the same devices with and without this change. */

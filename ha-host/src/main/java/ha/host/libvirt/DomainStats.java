@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * One domain in the output of {@code virsh domstats}.
@@ -19,6 +20,9 @@ import java.util.function.Function;
 public record DomainStats(
     boolean running, long maxMemoryBytes, long diskRequests, VmCounters counters) {
   private static final String HEADING = "Domain: '";
+
+  /** The fields utime and stime of proc_pid_stat(5). */
+  private static final Pattern CPU_TICKS = Pattern.compile(".*\\) (?:\\S+ ){11}(\\d+) (\\d+)");
 
   /** VIR_DOMAIN_RUNNING. */
   private static final long RUNNING = 1;
@@ -42,22 +46,31 @@ public record DomainStats(
 
   /** Takes the disk counters from the kernel's accounting for the domain's QEMU, if it has any. */
   DomainStats withProcessIo(String name, Path root) {
-    String io =
+    Optional<Path> process =
         OptionalFiles.text(root.resolve("run/libvirt/qemu/" + name + ".pid"))
-            .flatMap(pid -> OptionalFiles.text(root.resolve("proc/" + pid + "/io")))
-            .orElse("");
+            .map(pid -> root.resolve("proc/" + pid));
+    String io = process.flatMap(path -> OptionalFiles.text(path.resolve("io"))).orElse("");
     return new DomainStats(
         running,
         maxMemoryBytes,
         diskRequests,
         new VmCounters(
             counters.cpus(),
-            counters.cpuMillis(),
+            counters.cpuMillis().or(() -> process.flatMap(DomainStats::cpuMillis)),
             counters.memoryBytes(),
             ToolText.number(io, "read_bytes").or(counters::readBytes),
             ToolText.number(io, "write_bytes").or(counters::writtenBytes),
             counters.receivedBytes(),
             counters.sentBytes()));
+  }
+
+  /**
+   * The query omits the CPU time on an overloaded host, where it matters most. A tick has 10 ms.
+   */
+  private static Optional<Long> cpuMillis(Path process) {
+    return OptionalFiles.text(process.resolve("stat"))
+        .flatMap(stat -> CPU_TICKS.matcher(stat).results().findFirst())
+        .map(ticks -> 10 * (Long.parseLong(ticks.group(1)) + Long.parseLong(ticks.group(2))));
   }
 
   /** Adds {@code block.1.rd.bytes=5} to the total {@code block.rd.bytes}. */

@@ -73,7 +73,9 @@ public final class HostView {
             Optional.ofNullable(all.get(name))
                 .map(DomainStats::counters)
                 .filter(counters ->
-                    counters.cpuMillis().isPresent() && counters.writtenBytes().isPresent()));
+                    counters.cpus().isPresent()
+                        && counters.cpuMillis().isPresent()
+                        && counters.writtenBytes().isPresent()));
   }
 
   /** The counters in the monitors' last reading, by domain. The reading may be old. */

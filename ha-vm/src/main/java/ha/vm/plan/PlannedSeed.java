@@ -1,5 +1,6 @@
 package ha.vm.plan;
 
+import ha.api.job.VolumeRequest;
 import ha.api.Refusal;
 import ha.api.VmErrors;
 import ha.jobs.JobDraft;
@@ -24,7 +25,12 @@ public final class PlannedSeed {
       changed =
           volume.seed().isEmpty()
               ? Optional.empty()
-              : new SeedChange(volume.seed().get(), old, next).result();
+              : new SeedChange(
+                      volume.seed().get(),
+                      old,
+                      next,
+                      draft.submission().request().request() instanceof VolumeRequest.ChangeVm)
+                  .result();
     } catch (InvalidVmException e) {
       throw new Refusal(VmErrors.invalidChange(next.name(), e.getMessage()));
     }

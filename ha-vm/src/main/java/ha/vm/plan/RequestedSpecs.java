@@ -182,8 +182,9 @@ public final class RequestedSpecs {
                 "'" + path + "' is not a setting of a VM",
                 "use "
                     + String.join(", ", VmKeyGroup.SETTINGS.keys().names())
-                    + ", disks.NAME.size or networks.NAME.bridge; for resource options and agent"
-                    + " parameters, use hactl resource set"));
+                    + ", description, disks.NAME.size or .bus, networks.NAME.bridge or .vlan, or"
+                    + " cloud-init.KEY; for resource options and agent parameters, use hactl"
+                    + " resource set"));
   }
 
   /**

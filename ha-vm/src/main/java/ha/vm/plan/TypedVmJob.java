@@ -166,11 +166,9 @@ final class TypedVmJob {
     draft.warnings.addAll(new CloudInitFiles(vm).warnings());
     OpenListeners.warning(name, StartCheck.parse(vm.hypervisor(), VmRenderer.render(vm)))
         .ifPresent(text -> draft.warnings.add(text + "; " + OpenListeners.FIX + "."));
-    if (newSeed
-        && !context.isStopped(name)
-        && changes.stream().anyMatch(VmChange.NetworkChange.class::isInstance)) {
+    if (newSeed && !context.isStopped(name)) {
       draft.warnings.add(
-          "cloud-init configures the new interface at the next start. Run: hactl restart " + name);
+          "cloud-init applies the change at the next start. Run: hactl restart " + name);
     }
     if (creates) {
       hosts

@@ -11,8 +11,9 @@ shift 2
 # This mount hides no image.
 root=/sys
 mount -n -t tmpfs -o size=1M,mode=755 sandbox "$root"
-mkdir -p "$root/usr" "$root${image%/*}" "$root${target%/*}"
+mkdir -p "$root"/{usr,dev} "$root${image%/*}" "$root${target%/*}"
 ln -s usr/{bin,sbin,lib,lib64} "$root"
+: >"$root/dev/null" # QEMU tries its file locks there.
 : >"$root$image"
 mount -n --bind -o ro /usr "$root/usr"
 mount -n --bind -o ro "$image" "$root$image"

@@ -185,7 +185,8 @@ public final class MissingPrerequisites {
         failures.add(resource(step).base() + " cannot run on " + Phrases.all(unable));
       }
       String reason = vain.map(node -> "will fail: it cannot run on " + node).orElse(step.reason());
-      steps.add(new Step(step.action(), step.subject(), step.from(), step.to(), reason));
+      steps.add(
+          new Step(step.action(), step.subject(), step.from(), step.to(), reason, step.effect()));
     }
     List<Downtime> downtime =
         plan.downtime().stream()

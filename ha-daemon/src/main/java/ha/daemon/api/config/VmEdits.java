@@ -98,7 +98,8 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
                             name.value(),
                             Optional.of(node),
                             Optional.of(node),
-                            "its '" + VmSpec.RESTART_SERIAL + "' has increased"));
+                            "its '" + VmSpec.RESTART_SERIAL + "' has increased",
+                            Optional.of(name + " shuts down and boots again")));
                     downtime.add(new PlanSummary.Downtime(name, Duration.ZERO));
                   }
                 }));

@@ -1,5 +1,7 @@
 package ha.daemon.api.evacuation;
 
+import ha.model.definition.MigrationVolumes;
+import java.util.Set;
 import ha.agents.guest.ConfiguredVm;
 import ha.api.FailoverReadiness;
 import ha.api.PlanSummary;
@@ -68,7 +70,11 @@ public record LiveMoves(ApiView view, Definitions definitions, Decider decider)
             Fix.hactl("stop", vm.name()).after("to accept its downtime, first run"));
       }
     }
-    return new NodeDeparture(targets, interrupted);
+    // The VMs keep the other replica of their own volumes.
+    Set<ResourceId> disks = MigrationVolumes.of(definitions).keySet();
+    return new NodeDeparture(
+        targets,
+        interrupted.stream().filter(id -> !disks.contains(new ResourceId(id.base()))).toList());
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Sorts the decisions of a plan by the time at which they take effect. */
 final class PlanSequence {
@@ -21,18 +22,26 @@ final class PlanSequence {
     Map<List<Object>, Integer> stageOf = new HashMap<>();
     for (int i = 0; i < stages.length; i++) {
       if (plan.actions().get(i) instanceof PlannedAction.Operation action) {
-        stageOf.merge(List.of(action.resource(), action.operation()), stages[i], Math::min);
+        stageOf.merge(
+            List.of(action.resource().base(), action.node(), action.operation()),
+            stages[i],
+            Math::min);
       }
     }
     return plan.decisions().stream()
-        .sorted(
-            Comparator.comparingInt(one ->
-                operations(one.kind()).stream()
-                    .mapToInt(name ->
-                        stageOf.getOrDefault(List.of(one.resource(), name), Integer.MAX_VALUE))
-                    .min()
-                    .orElse(Integer.MAX_VALUE)))
+        .sorted(Comparator.comparingInt(one -> stage(one, stageOf)))
         .toList();
+  }
+
+  /** The instance numbers of an anonymous clone differ between decisions and actions. */
+  private static int stage(Decision decision, Map<List<Object>, Integer> stageOf) {
+    return Stream.concat(decision.from().stream(), decision.to().stream())
+        .flatMap(node ->
+            operations(decision.kind()).stream()
+                .map(name -> List.<Object>of(decision.resource().base(), node, name)))
+        .mapToInt(key -> stageOf.getOrDefault(key, Integer.MAX_VALUE))
+        .min()
+        .orElse(Integer.MAX_VALUE);
   }
 
   private static List<String> operations(Decision.Kind kind) {

@@ -90,9 +90,7 @@ final class PlanSummariesTest extends HandlerScene {
                 decision("disk:1", Decision.Kind.PROMOTE),
                 decision("vm", Decision.Kind.MIGRATE)),
             List.of(
-                action("disk:0", "demote"),
-                action("disk:1", "promote"),
-                action("vm", "migrate_to")),
+                action("disk", "demote"), action("disk", "promote"), action("vm", "migrate_to")),
             List.of(new Plan.Ordering(2, 0), new Plan.Ordering(1, 2)),
             List.of());
 
