@@ -3,7 +3,8 @@
 import json
 
 from stack import layout, records
-from stack.backup_faults import PASSWORD_FILE, REPOSITORY
+from stack.backup_faults import REPOSITORY
+from stack.backup_tutorial import PASSWORD_FILE
 from stack.browser import chromium
 from stack.chores import two_vms
 from stack.console_user import DIALOG, FILES, TOKEN, ConsoleUser, require, url

@@ -1,14 +1,15 @@
 package ha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Optional;
-import ha.model.Role;
+
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import ha.model.ResourceId;
 import ha.api.ResourceStatus.State;
+import ha.model.ResourceId;
+import ha.model.Role;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 final class VmLinesTest extends CommandTest {
   @Test

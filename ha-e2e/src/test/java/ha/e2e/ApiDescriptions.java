@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the Javadoc of the records into their schemas, so that each field is described in one
@@ -88,7 +90,7 @@ final class ApiDescriptions {
   }
 
   @SuppressWarnings("unchecked") // The keys of JSON are strings.
-  private static Map<String, Object> mapping(Object json) {
-    return (Map<String, Object>) json;
+  private static Map<String, Object> mapping(@Nullable Object json) {
+    return (Map<String, Object>) Objects.requireNonNull(json);
   }
 }

@@ -60,6 +60,9 @@ class ManualLinksTest {
                 .flatMap(line -> PAGE.matcher(line).results().map(MatchResult::group))
                 .distinct())
         .isNotEmpty()
-        .allMatch(page -> Files.exists(PROJECT.root().resolve(page)));
+        .allMatch(page ->
+            Files.exists(PROJECT.root().resolve(page))
+                || releasedLinks().stream()
+                    .anyMatch(link -> ("docs/" + link).startsWith(page + " ")));
   }
 }

@@ -1,11 +1,11 @@
 package ha.policy.explanation;
 
-import ha.model.definition.MigrationVolumes;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Preference;
+import ha.model.definition.MigrationVolumes;
 import ha.model.definition.Rule;
 import ha.model.ledger.OperatorOverride.Move;
 import ha.model.message.Fix;

@@ -1,14 +1,15 @@
 package ha.setup.doctor;
 
-import java.util.List;
-import java.util.stream.Collectors;
-import ha.model.message.Fix;
-import java.util.regex.Pattern;
-import java.util.LinkedHashMap;
+import ha.api.DoctorFinding;
 import ha.model.NodeName;
+import ha.model.message.Fix;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import ha.api.DoctorFinding;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /** Findings that have the same code and the same fix, apart from a node's name. */
 public record FindingGroup(List<DoctorFinding> findings, List<NodeName> nodes) {
   public static List<FindingGroup> of(List<DoctorFinding> all, List<NodeName> nodes) {

@@ -1,11 +1,11 @@
 package ha.storage.host;
 
-import java.util.Optional;
 import ha.model.vm.NetworkBridges;
 import ha.model.vm.VlanNetwork;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**

@@ -1,6 +1,5 @@
 package ha.vm.copy;
 
-import ha.vm.SeedChange;
 import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.api.VmErrors;
@@ -40,6 +39,7 @@ import ha.storage.plan.Preflight;
 import ha.storage.plan.VolumeJobs;
 import ha.vm.InvalidVmException;
 import ha.vm.RestoredVm;
+import ha.vm.SeedChange;
 import ha.vm.job.NewVmPlacement;
 import ha.vm.job.VmEntry;
 import ha.vm.job.VmJobs;

@@ -1,8 +1,8 @@
 package ha.vm.plan;
 
-import ha.api.job.VolumeRequest;
 import ha.api.Refusal;
 import ha.api.VmErrors;
+import ha.api.job.VolumeRequest;
 import ha.jobs.JobDraft;
 import ha.model.Formats;
 import ha.model.vm.CloudInitSeed;

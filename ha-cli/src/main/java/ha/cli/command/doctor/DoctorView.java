@@ -1,6 +1,5 @@
 package ha.cli.command.doctor;
 
-import ha.setup.doctor.FindingGroup;
 import ha.api.BackupHealth;
 import ha.api.DoctorFinding;
 import ha.api.DoctorFinding.Grade;
@@ -16,6 +15,7 @@ import ha.setup.doctor.DoctorReport;
 import ha.setup.doctor.DurationEstimate;
 import ha.setup.doctor.FailurePrediction;
 import ha.setup.doctor.FailurePrediction.FailedPart;
+import ha.setup.doctor.FindingGroup;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;

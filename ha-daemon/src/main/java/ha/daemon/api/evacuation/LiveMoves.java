@@ -1,7 +1,5 @@
 package ha.daemon.api.evacuation;
 
-import ha.model.definition.MigrationVolumes;
-import java.util.Set;
 import ha.agents.guest.ConfiguredVm;
 import ha.api.FailoverReadiness;
 import ha.api.PlanSummary;
@@ -16,6 +14,7 @@ import ha.jobs.MovePlanner;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
+import ha.model.definition.MigrationVolumes;
 import ha.model.ledger.ClusterUplinks;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
@@ -25,6 +24,7 @@ import ha.model.plan.Plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Checks the migrations of a job with the leader's scheduler. */

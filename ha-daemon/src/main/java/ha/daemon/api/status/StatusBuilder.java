@@ -257,13 +257,11 @@ public record StatusBuilder(ApiView situation) {
       backups().ifPresent(b -> all.addAll(b.problems()));
     }
     all.addAll(SnapshotProblems.of(situation.record(), situation.at()));
-    situation.definitions().ifPresent(d -> all.addAll(VmNotApplied.find(situation.record(), d)));
-    situation
-        .definitions()
-        .ifPresent(d -> all.addAll(WrongVolumes.problems(d, situation.record())));
-    situation
-        .definitions()
-        .ifPresent(d -> all.addAll(GuestProblems.of(d, situation.record(), situation.at())));
+    for (Definitions d : situation.definitions().stream().toList()) {
+      all.addAll(VmNotApplied.find(situation.record(), d));
+      all.addAll(WrongVolumes.problems(d, situation.record()));
+      all.addAll(GuestProblems.of(d, situation.record(), situation.at()));
+    }
     VolumeProblems.addTo(all, situation);
     all.addAll(TokenExpiring.problems(situation.record().consoleAccess().tokens(), situation.at()));
     all.addAll(AlertFailures.problems(situation));
