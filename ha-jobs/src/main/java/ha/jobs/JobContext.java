@@ -6,6 +6,7 @@ import ha.api.ResourceStatus;
 import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Role;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
@@ -110,9 +111,14 @@ public record JobContext(
     return Replica.of(record.attributes(), volume, node).filter(_ -> members.contains(node));
   }
 
+  /** A stop that expires does not count, because it could end in the middle of a job. */
   public boolean isStopRequested(ResourceId resource) {
     return record.overrides().stream()
-        .anyMatch(fact -> fact.override().equals(LeaderStep.stopOf(resource)));
+        .anyMatch(fact ->
+            fact.override() instanceof OperatorOverride.TargetRole stop
+                && stop.resource().equals(resource)
+                && stop.role() == Role.STOPPED
+                && stop.expires().isEmpty());
   }
 
   /** True if the node was fenced, has shut down with all its resources, or was removed. */

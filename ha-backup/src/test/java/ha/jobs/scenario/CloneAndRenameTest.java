@@ -11,6 +11,7 @@ import ha.jobs.JobTypes;
 import ha.jobs.LeaderStep;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Role;
 import ha.model.backup.BackupSubject;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
@@ -184,6 +185,19 @@ final class CloneAndRenameTest {
     assertThat(cluster.volume(WEB).seed().orElseThrow().files().toString())
         .contains("dhcp4")
         .doesNotContain("10.0.0.5");
+  }
+
+  @Test
+  void aPowerOffCountsAsAStop() throws Refusal {
+    cluster.stop(WEB);
+    var off =
+        new OperatorOverride.TargetRole(WEB, Role.STOPPED, Optional.empty(), Optional.of(true));
+    cluster.leader.commit(
+        List.of(new LedgerEntry.OverrideSet(cluster.leader.now, off, "root", "")));
+
+    cluster.submit(new VolumeRequest.RenameVm(WEB, SHOP));
+
+    assertThat(cluster.finish().state()).isEqualTo(JobState.DONE);
   }
 
   private static VolumeRequest copy(Map<String, String> settings, Optional<Boolean> start) {
