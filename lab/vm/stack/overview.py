@@ -5,7 +5,7 @@ import json
 from stack import layout, records
 from stack.backup_faults import REPOSITORY
 from stack.backup_tutorial import PASSWORD_FILE
-from stack.browser import chromium
+from stack.browser import Browser, chromium
 from stack.chores import two_vms
 from stack.console_user import DIALOG, FILES, TOKEN, ConsoleUser, require, url
 from stack.scenarios import STOCK, scenario
@@ -72,26 +72,32 @@ def as_owner(user: ConsoleUser) -> None:
     browser.save_screenshots("patch")
 
 
+def as_colleague(browser: Browser, token: str) -> None:
+    browser.open(url("bob"))
+    browser.fill("Token", token)
+    browser.click("Log in")
+    browser.await_text("tbody td:first-child", "^wiki$")
+    browser.save_screenshots("colleague")
+    for button, confirmation, state in ("Power off", "Power wiki", "stopped"), ("Start", "Start wiki", "started"):
+        browser.click(button)
+        browser.click(confirmation, DIALOG)
+        browser.await_text("tbody", state)
+
+
 def overview(run: Run) -> None:
     """The overview of eight VMs answers the owner's questions. A colleague can power off only one VM."""
     create_vms(run)
+    # A server accepts a new token only after a moment.
+    owner, colleague = new_token(run, "owner", "--role admin"), new_token(run, "colleague", "--vm wiki")
     hactl(run, run.lab.alice, "console --enable")
     with chromium(FILES / "screenshots") as browser:
         TOKEN.touch(0o600)
-        TOKEN.write_text(new_token(run, "owner", "--role admin"))
+        TOKEN.write_text(owner)
         user = ConsoleUser(run, browser)
         browser.open(url("alice"))
         user.log_in("alice")
         as_owner(user)
-        browser.open(url("bob"))
-        browser.fill("Token", new_token(run, "colleague", "--vm wiki"))
-        browser.click("Log in")
-        browser.await_text("tbody td:first-child", "^wiki$")
-        browser.save_screenshots("colleague")
-        for button, confirmation, state in ("Power off", "Power wiki", "stopped"), ("Start", "Start wiki", "started"):
-            browser.click(button)
-            browser.click(confirmation, DIALOG)
-            browser.await_text("tbody", state)
+        as_colleague(browser, colleague)
         require(" ".join(browser.errors()), "^$")
 
 

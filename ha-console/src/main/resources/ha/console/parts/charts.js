@@ -152,10 +152,13 @@ function options({ lines, format, minimum }, { marks }, area, peak) {
     const { ctx, bbox } = plot;
     ctx.save();
     Object.assign(ctx, { textAlign: "center", textBaseline: "bottom" });
+    const labeled = { MIGRATION: -Infinity, FAILOVER: -Infinity, BACKUP: -Infinity };
     for (const { at, kind } of marks) {
       const x = plot.valToPos(Date.parse(at), "x", true);
       ctx.fillStyle = color(MARK_COLORS[kind]);
       ctx.fillRect(x, bbox.top, devicePixelRatio, bbox.height);
+      if (x < labeled[kind] + 2 * ctx.measureText("M").width) continue;
+      labeled[kind] = x;
       ctx.fillText(kind[0], x, bbox.top);
     }
     ctx.restore();

@@ -257,7 +257,13 @@ public final class Routes {
         .socketOnly()
         .byLeader(c -> new TokenHandler(c.view()).create(c.request(), c.author()))
         .auditText((a, r) ->
-            a.with("name=" + r.name() + " role=" + r.role() + " until=" + r.until(), r.reason()));
+            a.with(
+                "name="
+                    + r.name()
+                    + (r.vms().isEmpty() ? " role=" + r.role() : " vms=" + r.vms())
+                    + " until="
+                    + r.until(),
+                r.reason()));
     add(Endpoints.REVOKE_TOKEN, ADMIN)
         .byLeader(c -> new TokenHandler(c.view()).revoke(c.request(), c.author()))
         .auditText((a, r) ->

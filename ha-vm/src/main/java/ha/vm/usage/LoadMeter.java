@@ -17,8 +17,7 @@ final class LoadMeter<K> {
 
   private final Map<K, MeterState> states = new HashMap<>();
 
-  private record MeterState(
-      VmSample sample, Optional<Long> cpus, Duration interval, MeasuredLoad load) {}
+  private record MeterState(VmSample sample, Duration interval, MeasuredLoad load) {}
 
   /** The loads between the last two samples. A sample may be the same as in the previous call. */
   Map<K, MeasuredLoad> update(Map<K, VmSample> samples, Instant now) {
@@ -28,9 +27,8 @@ final class LoadMeter<K> {
       MeterState state =
           states.merge(
               key,
-              between(sample, sample, Optional.empty()),
-              (old, _) ->
-                  old.sample().equals(sample) ? old : between(old.sample(), sample, old.cpus()));
+              between(sample, sample),
+              (old, _) -> old.sample().equals(sample) ? old : between(old.sample(), sample));
       if (sample.at().plus(state.interval().multipliedBy(MAX_MISSED)).isAfter(now)) {
         loads.put(key, state.load());
       }
@@ -38,8 +36,7 @@ final class LoadMeter<K> {
     return loads;
   }
 
-  private static MeterState between(VmSample old, VmSample next, Optional<Long> knownCpus) {
-    Optional<Long> count = next.counters().cpus().or(() -> knownCpus);
+  private static MeterState between(VmSample old, VmSample next) {
     Duration interval = Duration.between(old.at(), next.at());
     // The counters restart with the domain, and the clock can be set back.
     Function<Function<VmCounters, Optional<Long>>, Optional<Double>> rate =
@@ -52,10 +49,12 @@ final class LoadMeter<K> {
     Optional<Double> cpu =
         rate.apply(VmCounters::cpuMillis)
             .flatMap(millis ->
-                count.filter(cpus -> cpus > 0).map(cpus -> Math.min(1, millis / 1000 / cpus)));
+                next.counters()
+                    .cpus()
+                    .filter(cpus -> cpus > 0)
+                    .map(cpus -> Math.min(1, millis / 1000 / cpus)));
     return new MeterState(
         next,
-        count,
         interval,
         new MeasuredLoad(
             cpu,

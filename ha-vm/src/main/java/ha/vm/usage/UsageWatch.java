@@ -8,6 +8,7 @@ import ha.api.UsageMessages.OfNodeHistory;
 import ha.api.UsageMessages.UsageHistory;
 import ha.api.UsageMessages.UsagePeriod;
 import ha.api.UsageMessages.VmUsage;
+import ha.host.VmCounters;
 import ha.host.libvirt.LibvirtDriver;
 import ha.host.lvm.LvmDriver;
 import ha.host.lvm.LvmRow;
@@ -184,7 +185,8 @@ public final class UsageWatch {
           vm.isXen()
               ? Optional.ofNullable(domains.get(vm.domainName()))
               : host.view().lastLibvirtSample(new LibvirtDriver(vm.libvirtUri()), vm.domainName());
-      sample.ifPresent(found -> samples.put(Optional.of(vm.name()), found));
+      sample.ifPresent(
+          found -> samples.put(Optional.of(vm.name()), withCpus(found, vm.name(), state)));
     }
     Map<Optional<ResourceId>, MeasuredLoad> all =
         new HashMap<>(meter.update(samples, Instant.now()));
@@ -205,6 +207,23 @@ public final class UsageWatch {
                 sum.networkIn(),
                 sum.networkOut()));
     return all;
+  }
+
+  /** The query omits the number of CPUs on an overloaded host. */
+  private static VmSample withCpus(VmSample sample, ResourceId vm, CoreSnapshot state) {
+    VmCounters read = sample.counters();
+    Optional<Long> cpus =
+        read.cpus().or(() -> state.record().vm(vm).map(typed -> (long) typed.spec().cpus()));
+    return new VmSample(
+        new VmCounters(
+            cpus,
+            read.cpuMillis(),
+            read.memoryBytes(),
+            read.readBytes(),
+            read.writtenBytes(),
+            read.receivedBytes(),
+            read.sentBytes()),
+        sample.at());
   }
 
   private ServerCounters server() {
