@@ -170,10 +170,9 @@ final class CloneAndRenameTest {
     cluster.submit(copy(settings, Optional.empty()));
     cluster.finish();
 
-    var move =
-        (OperatorOverride.Move)
-            cluster.leader.record.override("move/shop").orElseThrow().override();
-    assertThat(move.to()).contains(new NodeName(expected));
+    assertThat(cluster.leader.record.history())
+        .anyMatch(event -> event.text().contains("a move of shop to " + expected));
+    assertThat(cluster.leader.record.overrides()).isEmpty();
   }
 
   @Test

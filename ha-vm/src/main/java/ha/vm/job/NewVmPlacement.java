@@ -3,6 +3,7 @@ package ha.vm.job;
 import ha.agents.guest.ConfiguredVm;
 import ha.api.Refusal;
 import ha.jobs.JobContext;
+import ha.jobs.LeaderStep;
 import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -11,9 +12,11 @@ import ha.model.definition.Constraint;
 import ha.model.definition.ResourceDefinition;
 import ha.model.job.Job;
 import ha.model.job.JobPlan.JobKind;
+import ha.model.job.JobState;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.vm.HostReport;
+import ha.model.vm.PlannedVm;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import java.time.Duration;
@@ -26,7 +29,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Chooses the server on which a new VM starts. Its move ends like that of a person. */
+/** Chooses the server on which a new VM starts. The move ends with its job at the latest. */
 public record NewVmPlacement(JobContext context, VmRecord vm, List<NodeName> replicas) {
   private static final Duration DEADLINE = Duration.ofMinutes(15);
 
@@ -58,6 +61,14 @@ public record NewVmPlacement(JobContext context, VmRecord vm, List<NodeName> rep
         .map(move ->
             new LedgerEntry.OverrideSet(
                 context.at(), move, job.author(), job.label(), Optional.of(job.id())));
+  }
+
+  /** The engine does this for a job that fails. A VM that was created as stopped keeps its stop. */
+  public static List<LedgerEntry> liftMove(LeaderStep end) {
+    return end.job().state() == JobState.DONE
+            && end.job().plan().vm().filter(PlannedVm::start).isPresent()
+        ? end.liftOwnOverrides()
+        : List.of();
   }
 
   private Optional<NodeName> chosen() {

@@ -40,6 +40,7 @@ import ha.model.vm.VmRecord;
 import ha.model.yaml.YamlReader;
 import ha.storage.plan.VolumeJobs;
 import ha.vm.host.VmStepRunner;
+import ha.vm.job.NewVmPlacement;
 import ha.vm.job.VmJobs;
 import ha.vm.job.VmLeaderSteps;
 import ha.vm.ssh.SshSteps;
@@ -63,6 +64,7 @@ public final class VmJobTypes {
       List.of(
           onVm(JobType.of(CreateVm.class, VmRequests::new, VmRequests::create))
               .storedAs(JobKind.CREATE_VM)
+              .whenEnded(NewVmPlacement::liftMove)
               .whenEnded(VmLeaderSteps::keepNewDisks),
           typed(ChangeVm.class, VmRequests::plan)
               .storedAs(JobKind.CHANGE_VM, JobKind.GROW)
