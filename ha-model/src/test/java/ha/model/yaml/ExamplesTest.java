@@ -2,6 +2,8 @@ package ha.model.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,5 +43,16 @@ class ExamplesTest {
   void isNamedInTheReadme(Path example) throws IOException {
     assertThat(Files.readString(FOLDER.resolve("README.md")))
         .contains("](" + example.getFileName() + ")");
+  }
+
+  @ParameterizedTest
+  @MethodSource("examples")
+  void noDefaultTimeoutEndsALiveMigration(Path example) throws IOException {
+    Definitions all = YamlReader.definitionsIn("example", Files.readString(example)).orElseThrow();
+    boolean hasDefault = AttributeSet.first(all.operationDefaults(), "timeout").isPresent();
+
+    assertThat(all.primitives().stream().flatMap(resource -> resource.operations().stream()))
+        .filteredOn(operation -> hasDefault && operation.name().equals("migrate_to"))
+        .allMatch(operation -> AttributeSet.first(operation.options(), "timeout").isPresent());
   }
 }
