@@ -32,7 +32,8 @@ record VolumeRun(
     ServiceCheck health = new ServiceCheck(world);
     SimulatedDaemon leader = health.leader().orElseThrow();
     List<NodeName> hosts = health.hosts().stream().map(Machine::name).toList();
-    String job = Json.text(workload.job(hosts.subList(hosts.size() - 2, hosts.size())));
+    String job =
+        Json.text(workload.job(hosts.subList(hosts.size() - 2, hosts.size()), world.format()));
     leader.call(
         ApiCall.to(Endpoints.SUBMIT_JOB, job, "root@" + health.hosts().getFirst()),
         reply -> {

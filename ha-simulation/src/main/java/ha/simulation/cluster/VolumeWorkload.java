@@ -4,10 +4,12 @@ import ha.api.job.HostInventory;
 import ha.api.job.JobMessages;
 import ha.api.job.VmHost;
 import ha.api.job.VolumeRequest;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
+import ha.model.vm.VmSpec;
 import ha.model.volume.VolumeFileSystem;
 import java.util.List;
 import java.util.Map;
@@ -59,8 +61,15 @@ public enum VolumeWorkload {
         cluster.hardware());
   }
 
-  /** The job for two KVM hosts with a blank disk each. */
-  public JobMessages.JobSubmission job(List<NodeName> pair) {
+  /**
+   * The job for two KVM hosts with a blank disk each. All VMs start on the same host, because the
+   * scripted faults rely on one busy and one idle host.
+   */
+  public JobMessages.JobSubmission job(List<NodeName> pair, int format) {
+    Map<String, String> settings =
+        this != VM && format >= Formats.FIRST_SERVER
+            ? Map.of(VmSpec.START_ON, pair.getFirst().value())
+            : Map.of();
     VolumeRequest.StorageTarget disks =
         new VolumeRequest.StorageTarget(
             pair, Optional.empty(), new TreeMap<>(Map.of("*", "/dev/sdb")), Optional.empty());
@@ -84,7 +93,7 @@ public enum VolumeWorkload {
                   Optional.empty(),
                   true,
                   true,
-                  new TreeMap<>());
+                  new TreeMap<>(settings));
           case FILE_SYSTEM ->
               new VolumeRequest.CreateVolume(
                   new ResourceId(volume),
