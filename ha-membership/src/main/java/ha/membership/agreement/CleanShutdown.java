@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * from     to       when
  * here     leaving  the controller has stopped all resources and requests the shutdown
  * leaving  left     a peer sends Farewell
- *                   the shutdown is recorded, and this is the last node
+ *                   this is the last node, and the shutdown is recorded or no term can record it
  *                   three detection timeouts have passed, whether or not the shutdown is recorded
  * </pre>
  */
@@ -63,8 +63,9 @@ final class CleanShutdown {
         state.twoNodes.other().isEmpty()
             ? state.electorate().voters().size() <= 1
             : state.meta.lastMan().isPresent() && state.disk.durableMeta().lastMan().isPresent();
-    if (recorded && last) {
-      leave(true, "this was the last node online");
+    // A leaving node joins no new term, so nobody can record the shutdown of one between two terms.
+    if (last && (recorded || state.role.isFree())) {
+      leave(recorded, "this was the last node online");
     } else if (state.hasElapsed(since, state.settings.detection().multipliedBy(TIMEOUT_FACTOR))) {
       leave(
           recorded,
@@ -76,6 +77,13 @@ final class CleanShutdown {
 
   private void leave(boolean recorded, String detail) {
     left = true;
+    // This daemon exits before the next heartbeat of a peer that is leaving too.
+    for (NodeName node : state.others()) {
+      Incarnation incarnation = state.latestIncarnation(node);
+      if (state.twoNodes.announcedShutdown(node, incarnation) && state.detector.alive(node)) {
+        acknowledge(node, incarnation);
+      }
+    }
     state.role.leave("left the cluster");
     state.out.add(new AgreementEffect.Left(recorded, detail));
   }

@@ -235,7 +235,16 @@ public final class Links implements AutoCloseable {
     return stream == null ? 0 : stream.outbox.backlog();
   }
 
-  /** Takes at most a few seconds. */
+  /** Waits until the peers have acknowledged all messages, but no longer than the limit. */
+  public void flush(Duration limit) {
+    long began = System.nanoTime();
+    while (!streams.values().stream().allMatch(stream -> stream.outbox.isEmpty())
+        && System.nanoTime() - began < limit.toNanos()) {
+      LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+    }
+  }
+
+  /** Discards unsent messages. Takes at most a few seconds. */
   @Override
   public void close() {
     stack.close();

@@ -121,6 +121,11 @@ final class Outbox {
     return dropped;
   }
 
+  /** Whether the peer has acknowledged every message. */
+  synchronized boolean isEmpty() {
+    return waitingBytes == 0 && inFlight.isEmpty();
+  }
+
   /** The total size of the messages that are not yet completely sent. */
   synchronized long backlog() {
     return waitingBytes;

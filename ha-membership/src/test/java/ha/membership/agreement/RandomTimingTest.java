@@ -37,6 +37,51 @@ final class RandomTimingTest {
     }
   }
 
+  /** Without its acknowledgment, a node reports its peer as lost and waits for the timeout. */
+  @Test
+  void theLastNodeAcknowledgesAShutdownWithoutAFurtherHeartbeat() {
+    for (int seed = 0; seed < 20; seed++) {
+      World two = new World(seed, Set.of(), "alice", "bob");
+      Host last = two.host("alice");
+      Host first = two.host("bob");
+      two.startAll();
+      assertThat(two.runUntil(() -> two.together(two.all()), Duration.ofSeconds(5))).isPresent();
+      first.event(new AgreementEvent.LeaveRequested());
+      assertThat(two.runUntil(() -> last.view().lastMan().isPresent(), Duration.ofSeconds(1)))
+          .isPresent();
+      two.cut("bob", "alice");
+      two.run(Duration.ofMillis(50));
+      last.event(new AgreementEvent.LeaveRequested());
+      two.run(Duration.ofSeconds(5));
+
+      assertThat(first.all(AgreementEffect.PeerLost.class)).as("seed " + seed).isEmpty();
+      assertThat(first.all(AgreementEffect.Left.class))
+          .containsExactly(
+              new AgreementEffect.Left(true, "the other nodes acknowledged the shutdown"));
+    }
+  }
+
+  @Test
+  void noNodeOfAPairWaitsForTheOtherWhenBothShutDown() {
+    for (int seed = 0; seed < 200; seed++) {
+      World two = new World(seed, Set.of(), "alice", "bob");
+      two.startAll();
+      assertThat(two.runUntil(() -> two.together(two.all()), Duration.ofSeconds(5))).isPresent();
+      two.host(seed % 2 == 0 ? "alice" : "bob").event(new AgreementEvent.LeaveRequested());
+      two.run(Duration.ofMillis(seed / 2));
+      two.host(seed % 2 == 0 ? "bob" : "alice").event(new AgreementEvent.LeaveRequested());
+      two.run(Duration.ofMillis(900));
+
+      for (Host host : two.all()) {
+        assertThat(host.all(AgreementEffect.Left.class))
+            .as("seed " + seed + "\n" + two.picture())
+            .singleElement()
+            .matches(left -> left.recorded() || left.detail().contains("the last node"));
+      }
+      assertThat(two.violations).isEmpty();
+    }
+  }
+
   @Test
   void survivorRecordsALongWaitForFencing() {
     for (int seconds : new int[] {0, 12, 60}) {

@@ -60,6 +60,21 @@ class LinksTest {
     }
   }
 
+  @Test
+  void flushedMessagesArriveAlthoughTheSenderCloses() throws Exception {
+    cluster(2, 1);
+    try (TestNode b = start("b")) {
+      try (TestNode a = start("a")) {
+        await().atMost(SOON).until(() -> a.hears("b") && b.hears("a"));
+        for (int i = 0; i < 3000; i++) {
+          assertThat(a.send("b", "m")).isTrue();
+        }
+        a.links.flush(SOON);
+      }
+      await().atMost(SOON).until(() -> b.messages.size() == 3000);
+    }
+  }
+
   /** The daemon's threads have the highest priority, so there must not be one per sender. */
   @Test
   void oneThreadDeliversTheMessagesOfAllPeers() throws Exception {

@@ -370,6 +370,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     if (!sender.finish(Duration.ofSeconds(1))) {
       LOG.warn("some messages to other nodes were not delivered");
     }
+    links.flush(Duration.ofMillis(200));
     links.close();
   }
 }
