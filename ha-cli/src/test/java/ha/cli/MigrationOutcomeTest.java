@@ -10,7 +10,6 @@ import ha.api.PlanSummary;
 import ha.api.ProgressPage;
 import ha.api.ResourceStatus;
 import ha.model.ResourceId;
-import ha.model.Role;
 import ha.model.outage.Outage;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,19 +28,7 @@ class MigrationOutcomeTest extends CommandTest {
 
   @BeforeEach
   void webEndsUpOnBobAndHadAnEarlierOutage() {
-    ResourceStatus web =
-        new ResourceStatus(
-            new ResourceId("web"),
-            ResourceStatus.Kind.PRIMITIVE,
-            "libvirt",
-            Role.STARTED,
-            true,
-            "",
-            List.of(Samples.instance("web", ResourceStatus.State.STARTED, Samples.BOB)),
-            List.of(),
-            List.of(),
-            List.of(),
-            Optional.empty());
+    ResourceStatus web = Samples.webOnBob(Optional.empty());
     ClusterStatus s = Samples.healthy();
     clusterIs(
         Samples.cluster(s.quorum(), s.leader(), s.nodes(), List.of(web), List.of(), List.of()));

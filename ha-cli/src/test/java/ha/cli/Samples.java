@@ -474,6 +474,15 @@ final class Samples {
   }
 
   static ResourceStatus primitive(String id, String agent, Instance... instances) {
+    return primitive(id, agent, Optional.empty(), instances);
+  }
+
+  static ResourceStatus webOnBob(Optional<ResourceStatus.VmStatus> vm) {
+    return primitive("web", "libvirt", vm, instance("web", State.STARTED, BOB));
+  }
+
+  private static ResourceStatus primitive(
+      String id, String agent, Optional<ResourceStatus.VmStatus> vm, Instance... instances) {
     return new ResourceStatus(
         new ResourceId(id),
         Kind.PRIMITIVE,
@@ -485,7 +494,7 @@ final class Samples {
         List.of(),
         List.of(),
         List.of(),
-        Optional.empty());
+        vm);
   }
 
   /** A resource on another node, as a node without a leader sees it. */

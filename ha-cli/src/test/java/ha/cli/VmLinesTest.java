@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.State;
-import ha.model.ResourceId;
-import ha.model.Role;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -45,19 +43,7 @@ final class VmLinesTest extends CommandTest {
             Optional.of(
                 new ResourceStatus.VmReplication(ResourceStatus.Redundancy.IN_SYNC, "in sync")),
             List.of(disk.id()));
-    var web =
-        new ResourceStatus(
-            new ResourceId("web"),
-            ResourceStatus.Kind.PRIMITIVE,
-            "libvirt",
-            Role.STARTED,
-            true,
-            "",
-            List.of(Samples.instance("web", State.STARTED, Samples.BOB)),
-            List.of(),
-            List.of(),
-            List.of(),
-            Optional.of(vm));
+    var web = Samples.webOnBob(Optional.of(vm));
     ClusterStatus s = Samples.healthy();
     clusterIs(
         Samples.cluster(
