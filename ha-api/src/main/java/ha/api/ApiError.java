@@ -10,8 +10,9 @@ import java.util.Optional;
  * Why a request failed.
  *
  * @param message what is wrong, one sentence
- * @param where what it is about ({@code resource web}, {@code ha.yaml:12:3}), or empty
- * @param expected what would have been valid, or empty
+ * @param where the object or file position that has the error ({@code resource web}, {@code
+ *     ha.yaml:12:3}), or empty
+ * @param expected a description of the valid input, or empty
  * @param remedy the text of {@code fixes}
  * @param code absent in the answers of older daemons
  * @param fixes alternatives, the best one first

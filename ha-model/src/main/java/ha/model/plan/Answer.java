@@ -76,7 +76,7 @@ public record Answer(
    * A way to change the situation.
    *
    * @param text a command, an edit, an instruction or an automatic step
-   * @param position of an edit: the place in the configuration
+   * @param position the position in the configuration, if the remedy is an edit
    * @param fix the command with its arguments, if there is one; absent from older daemons
    * @param ifDown the remedy is valid only if this node is really down
    */
