@@ -146,7 +146,7 @@ public final class PlanSummaries {
     return switch (vm.kind()) {
       case MIGRATE -> "moves to " + vm.to().orElseThrow() + " and keeps running";
       case START -> "boots" + to;
-      case STOP -> end + ", and stays off until it is started";
+      case STOP -> end + " and stays off";
       case RESTART, MOVE -> end + " and boots again" + to;
       case RECOVER -> to.isEmpty() ? "has failed and stays off" : "has failed and boots again" + to;
       case STAY, REMAIN_STOPPED, PROMOTE, DEMOTE, RE_PROMOTE, RELOAD -> "is not interrupted";
