@@ -41,11 +41,9 @@ final class RandomTimingTest {
   @Test
   void theLastNodeAcknowledgesAShutdownWithoutAFurtherHeartbeat() {
     for (int seed = 0; seed < 20; seed++) {
-      World two = new World(seed, Set.of(), "alice", "bob");
+      World two = runningPair(seed);
       Host last = two.host("alice");
       Host first = two.host("bob");
-      two.startAll();
-      assertThat(two.runUntil(() -> two.together(two.all()), Duration.ofSeconds(5))).isPresent();
       first.event(new AgreementEvent.LeaveRequested());
       assertThat(two.runUntil(() -> last.view().lastMan().isPresent(), Duration.ofSeconds(1)))
           .isPresent();
@@ -64,9 +62,7 @@ final class RandomTimingTest {
   @Test
   void noNodeOfAPairWaitsForTheOtherWhenBothShutDown() {
     for (int seed = 0; seed < 200; seed++) {
-      World two = new World(seed, Set.of(), "alice", "bob");
-      two.startAll();
-      assertThat(two.runUntil(() -> two.together(two.all()), Duration.ofSeconds(5))).isPresent();
+      World two = runningPair(seed);
       two.host(seed % 2 == 0 ? "alice" : "bob").event(new AgreementEvent.LeaveRequested());
       two.run(Duration.ofMillis(seed / 2));
       two.host(seed % 2 == 0 ? "bob" : "alice").event(new AgreementEvent.LeaveRequested());
@@ -85,10 +81,8 @@ final class RandomTimingTest {
   @Test
   void survivorRecordsALongWaitForFencing() {
     for (int seconds : new int[] {0, 12, 60}) {
-      World two = new World(seconds, Set.of(), "alice", "bob");
+      World two = runningPair(seconds);
       Host survivor = two.host("alice");
-      two.startAll();
-      assertThat(two.runUntil(() -> two.together(two.all()), Duration.ofSeconds(5))).isPresent();
       survivor.fencingWorks = false;
       two.host("bob").crash();
       two.run(Duration.ofSeconds(seconds));
@@ -111,11 +105,9 @@ final class RandomTimingTest {
   @Test
   void nodeThatDiedWhileFencingPowersOnItsPeerAfterARestart() {
     for (int seed = 0; seed < 20; seed++) {
-      World two = new World(seed, Set.of(), "alice", "bob");
+      World two = runningPair(seed);
       Host first = two.host("alice");
       Host second = two.host("bob");
-      two.startAll();
-      assertThat(two.runUntil(() -> two.together(two.all()), Duration.ofSeconds(5))).isPresent();
       second.crash();
       assertThat(two.runUntil(() -> !second.powered, Duration.ofSeconds(5))).isPresent();
       first.crash();
@@ -144,11 +136,9 @@ final class RandomTimingTest {
   @Test
   void oneOfTwoNodesSurvivesIfBothDevicesFailAtFirst() {
     for (int tenths = 0; tenths < 40; tenths++) {
-      World two = new World(tenths, Set.of(), "alice", "bob");
+      World two = runningPair(tenths);
       Host first = two.host("alice");
       Host second = two.host("bob");
-      two.startAll();
-      assertThat(two.runUntil(() -> two.together(two.all()), Duration.ofSeconds(5))).isPresent();
       two.run(Duration.ofSeconds(1));
       Host ahead = first.rank == 0 ? first : second;
       two.all().forEach(host -> host.fencingWorks = false);
@@ -214,5 +204,12 @@ final class RandomTimingTest {
               one.entry() instanceof LedgerEntry.NodeLost lost
                   && lost.how().equals(FailureDetector.BAD_DISK));
     }
+  }
+
+  private static World runningPair(int seed) {
+    World two = new World(seed, Set.of(), "alice", "bob");
+    two.startAll();
+    assertThat(two.runUntil(() -> two.together(two.all()), Duration.ofSeconds(5))).isPresent();
+    return two;
   }
 }
