@@ -2,6 +2,7 @@ package ha.membership.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.membership.ledger.DiskWrite;
 import ha.model.Turns;
 import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
@@ -72,7 +73,7 @@ final class RandomTimingTest {
         assertThat(host.all(AgreementEffect.Left.class))
             .as("seed " + seed + "\n" + two.picture())
             .singleElement()
-            .matches(left -> left.recorded() || left.detail().contains("the last node"));
+            .matches(left -> left.recorded() || wroteLastManRecord(host));
       }
       assertThat(two.violations).isEmpty();
     }
@@ -211,5 +212,12 @@ final class RandomTimingTest {
     two.startAll();
     assertThat(two.runUntil(() -> two.together(two.all()), Duration.ofSeconds(5))).isPresent();
     return two;
+  }
+
+  private static boolean wroteLastManRecord(Host host) {
+    return host.all(AgreementEffect.Persist.class).stream()
+        .anyMatch(persist ->
+            persist.write() instanceof DiskWrite.SaveMeta save
+                && save.meta().lastMan().isPresent());
   }
 }
