@@ -4,7 +4,7 @@
 
   <groupId>ha</groupId>
   <artifactId>ha</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>ha</name>
   <description>High-availability cluster resource manager</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>ha</groupId>
     <artifactId>ha</artifactId>
-    <version>1.1.0</version>
+    <version>1.2.0-SNAPSHOT</version>
   </parent>
   <artifactId>ha-agents</artifactId>
   <name>ha-agents</name>

@@ -14,6 +14,6 @@
 
   <dependencies>
     <!-- What the daemon brings along is not packed into the jar. -->
-    <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId><version>1.1.0</version><scope>provided</scope></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId><version>1.2.0-SNAPSHOT</version><scope>provided</scope></dependency>
   </dependencies>
 </project>
