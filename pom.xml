@@ -30,6 +30,7 @@
     <module>ha-storage</module>
     <module>ha-vm</module>
     <module>ha-backup</module>
+    <module>ha-core</module>
     <module>ha-setup</module>
     <module>ha-console</module>
     <module>ha-daemon</module>
@@ -104,6 +105,7 @@
       <dependency><groupId>ha</groupId><artifactId>ha-vm</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ha</groupId><artifactId>ha-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-setup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-daemon</artifactId><version>${project.version}</version></dependency>

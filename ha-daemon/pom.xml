@@ -8,7 +8,7 @@
   </parent>
   <artifactId>ha-daemon</artifactId>
   <name>ha-daemon</name>
-  <description>had: the controller, its runtime and the API server</description>
+  <description>had: the main loop, the I/O adapters and the API server</description>
 
   <properties>
     <test.classes>concurrent</test.classes>
@@ -26,6 +26,7 @@
     <dependency><groupId>ha</groupId><artifactId>ha-storage</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-vm</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-backup</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-core</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-setup</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-console</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
@@ -34,6 +35,5 @@
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-unixdomain-server</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
   </dependencies>
 </project>

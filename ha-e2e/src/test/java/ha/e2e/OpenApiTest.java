@@ -7,7 +7,7 @@ import ha.api.ConsoleRoute;
 import ha.api.Endpoints;
 import ha.api.OrderRequest;
 import ha.api.RequestLimits;
-import ha.daemon.api.Routes;
+import ha.core.api.Routes;
 import ha.model.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package ha.simulation;
 
-import ha.daemon.controller.state.LeaderView;
-import ha.daemon.controller.state.Now;
+import ha.core.controller.state.LeaderView;
+import ha.core.controller.state.Now;
 import ha.model.definition.Definitions;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem;

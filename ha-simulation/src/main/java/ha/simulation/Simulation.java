@@ -1,6 +1,6 @@
 package ha.simulation;
 
-import ha.daemon.controller.state.LeaderView;
+import ha.core.controller.state.LeaderView;
 import ha.membership.agreement.Build;
 import ha.membership.agreement.WaitReason;
 import ha.model.Formats;

@@ -3,7 +3,7 @@ package ha.simulation;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
-import ha.daemon.call.ApiCall;
+import ha.core.call.ApiCall;
 import ha.model.DeviceId;
 import ha.model.json.Json;
 import ha.simulation.cluster.VolumeWorkload;

@@ -1,7 +1,7 @@
 package ha.simulation;
 
 import ha.api.Endpoints;
-import ha.daemon.call.ApiCall;
+import ha.core.call.ApiCall;
 import ha.model.NodeName;
 import ha.model.job.JobState;
 import ha.model.json.Json;

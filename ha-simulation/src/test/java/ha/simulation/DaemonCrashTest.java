@@ -2,8 +2,8 @@ package ha.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.api.status.StatusBuilder;
-import ha.daemon.api.view.QuorumProblems.DaemonRestarting;
+import ha.core.api.status.StatusBuilder;
+import ha.core.api.view.QuorumProblems.DaemonRestarting;
 import ha.model.snapshot.Standing;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.Hardware;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
-import ha.daemon.call.ApiCall;
+import ha.core.call.ApiCall;
 import ha.model.json.Json;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.fault.Fault;

@@ -7,7 +7,7 @@ import ha.api.Order;
 import ha.api.OrderAccepted;
 import ha.api.OrderRequest;
 import ha.api.ProgressPage;
-import ha.daemon.call.ApiCall;
+import ha.core.call.ApiCall;
 import ha.model.ResourceId;
 import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.world.Trouble;

@@ -3,8 +3,8 @@ package ha.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Endpoint;
-import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiCall;
+import ha.core.call.ApiReply;
 import ha.membership.agreement.Unsafe;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;

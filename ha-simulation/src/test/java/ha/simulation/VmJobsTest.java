@@ -10,7 +10,7 @@ import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.ApplyVm;
 import ha.api.job.VolumeRequest.ChangeVm;
 import ha.api.job.VolumeRequest.RemoveVm;
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiReply;
 import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobState;

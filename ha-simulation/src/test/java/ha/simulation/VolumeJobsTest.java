@@ -13,7 +13,7 @@ import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VmHost;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.StorageTarget;
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiReply;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.Job;

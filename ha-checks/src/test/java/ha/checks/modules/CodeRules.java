@@ -20,9 +20,7 @@ final class CodeRules {
   static final String[] PURE = {
     "ha.policy..",
     "ha.membership.agreement..",
-    "ha.daemon.controller..",
-    "ha.daemon.core..",
-    "ha.daemon.api..",
+    "ha.core..",
     "ha.setup.doctor..",
     "ha.jobs",
     "ha.model.definition..",

@@ -6,7 +6,7 @@ import ha.api.AlertMessage;
 import ha.api.AlertRelay;
 import ha.api.Mailbox;
 import ha.api.NodeAlerts;
-import ha.daemon.api.status.AlertFailures;
+import ha.core.api.status.AlertFailures;
 import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.definition.AlertDefinition;

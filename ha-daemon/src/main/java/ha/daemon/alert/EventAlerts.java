@@ -1,7 +1,7 @@
 package ha.daemon.alert;
 
 import ha.api.Alert;
-import ha.daemon.controller.event.CoreEffect;
+import ha.core.controller.event.CoreEffect;
 import ha.model.NodeName;
 import ha.model.OperationKey;
 import ha.model.definition.AlertKind;

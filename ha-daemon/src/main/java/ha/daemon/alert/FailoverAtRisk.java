@@ -2,7 +2,7 @@ package ha.daemon.alert;
 
 import ha.api.FailoverReadiness;
 import ha.api.StatusProblem;
-import ha.daemon.api.view.ApiView;
+import ha.core.api.view.ApiView;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;

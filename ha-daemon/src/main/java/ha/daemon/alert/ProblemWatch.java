@@ -3,7 +3,7 @@ package ha.daemon.alert;
 import ha.api.Alert;
 import ha.api.Mailbox;
 import ha.api.StatusProblem;
-import ha.daemon.api.status.FailureProblems.ResourceDownAfterFailures;
+import ha.core.api.status.FailureProblems.ResourceDownAfterFailures;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;

@@ -1,5 +1,7 @@
 package ha.daemon.blackbox;
 
+import ha.core.blackbox.FormerEnd;
+import ha.core.blackbox.Note;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.io.IOException;

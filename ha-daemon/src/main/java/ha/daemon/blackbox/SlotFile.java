@@ -1,5 +1,6 @@
 package ha.daemon.blackbox;
 
+import ha.core.blackbox.Note;
 import ha.model.json.Json;
 import ha.model.system.OwnerOnly;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package ha.daemon.http;
 
 import ha.api.ApiError;
 import ha.api.RequestError;
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiReply;
 import ha.model.json.Json;
 import ha.model.message.Fix;
 import java.nio.ByteBuffer;

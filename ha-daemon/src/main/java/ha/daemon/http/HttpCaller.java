@@ -1,7 +1,7 @@
 package ha.daemon.http;
 
 import ha.api.Endpoint;
-import ha.daemon.call.ApiCall;
+import ha.core.call.ApiCall;
 import ha.model.definition.AccessRole;
 import java.util.List;
 import java.util.Optional;

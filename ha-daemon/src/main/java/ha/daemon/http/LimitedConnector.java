@@ -1,7 +1,7 @@
 package ha.daemon.http;
 
 import ha.api.RequestError;
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiReply;
 import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;

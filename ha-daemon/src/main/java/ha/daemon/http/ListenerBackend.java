@@ -2,9 +2,9 @@ package ha.daemon.http;
 
 import ha.api.ApiError;
 import ha.api.Endpoints;
-import ha.daemon.api.AccessControl;
-import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
+import ha.core.api.AccessControl;
+import ha.core.call.ApiCall;
+import ha.core.call.ApiReply;
 import ha.model.NodeName;
 import ha.model.definition.AccessRole;
 import ha.model.definition.Definitions;

@@ -1,10 +1,10 @@
 package ha.daemon.http;
 
-import ha.daemon.api.AccessControl;
-import ha.daemon.api.LocalHandlers;
-import ha.daemon.api.Routes;
-import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
+import ha.core.api.AccessControl;
+import ha.core.api.LocalHandlers;
+import ha.core.api.Routes;
+import ha.core.call.ApiCall;
+import ha.core.call.ApiReply;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ConsoleAccess;
 import ha.model.yaml.NodeConfig;

@@ -1,7 +1,7 @@
 package ha.daemon.http;
 
 import ha.api.Refusal;
-import ha.daemon.call.DaemonError;
+import ha.core.call.DaemonError;
 import ha.model.message.Fix;
 import ha.model.system.FileOwner;
 import java.io.IOException;

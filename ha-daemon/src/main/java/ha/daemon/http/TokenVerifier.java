@@ -2,7 +2,7 @@ package ha.daemon.http;
 
 import ha.api.Refusal;
 import ha.api.TokenSecret;
-import ha.daemon.call.DaemonError;
+import ha.core.call.DaemonError;
 import ha.model.ledger.ApiToken;
 import ha.model.message.Fix;
 import java.time.Duration;

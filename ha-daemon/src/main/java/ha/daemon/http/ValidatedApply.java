@@ -2,8 +2,8 @@ package ha.daemon.http;
 
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
-import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiCall;
+import ha.core.call.ApiReply;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;

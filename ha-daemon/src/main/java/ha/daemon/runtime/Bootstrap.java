@@ -1,8 +1,8 @@
 package ha.daemon.runtime;
 
 import ha.api.Product;
-import ha.daemon.api.ApiHandler;
-import ha.daemon.core.NodeCore;
+import ha.core.NodeCore;
+import ha.core.api.ApiHandler;
 import ha.daemon.runtime.config.ConfigLoader;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.Build;

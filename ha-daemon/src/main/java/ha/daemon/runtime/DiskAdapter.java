@@ -1,6 +1,6 @@
 package ha.daemon.runtime;
 
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.controller.event.CoreEvent;
 import ha.daemon.runtime.host.HostMonitor;
 import ha.daemon.runtime.host.StateDiskCheck;
 import ha.daemon.runtime.loop.WorkThread;

@@ -1,9 +1,9 @@
 package ha.daemon.runtime;
 
 import ha.api.FailoverReadiness;
-import ha.daemon.api.view.ApiView;
-import ha.daemon.api.whatif.FailoverCheck;
-import ha.daemon.controller.plan.Decider;
+import ha.core.api.view.ApiView;
+import ha.core.api.whatif.FailoverCheck;
+import ha.core.controller.plan.Decider;
 import ha.daemon.runtime.loop.ViewSource;
 import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.DaemonTasks;

@@ -1,8 +1,8 @@
 package ha.daemon.runtime;
 
-import ha.daemon.controller.event.ControllerEvent.FenceProgress;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.FenceOutcomes;
+import ha.core.controller.event.ControllerEvent.FenceProgress;
+import ha.core.controller.event.CoreEffect;
+import ha.core.controller.event.FenceOutcomes;
 import ha.fencing.FenceAttempt;
 import ha.fencing.FenceEffect;
 import ha.fencing.FenceEvent;

@@ -14,8 +14,9 @@ import ha.api.job.BackupMessages.RepositorySetup;
 import ha.backup.RepositoryConnector;
 import ha.backup.RepositoryConnector.ConnectedRepository;
 import ha.backup.restic.ResticRepositories;
-import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
+import ha.core.api.LocalHandlers.BackupSetupCalls;
+import ha.core.call.ApiCall;
+import ha.core.call.ApiReply;
 import ha.model.NodeName;
 import ha.model.json.Json;
 import ha.model.message.Fix;
@@ -31,7 +32,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the credentials of a backup repository on all servers. Thread-safe and blocking. */
-public final class BackupSetup {
+public final class BackupSetup implements BackupSetupCalls {
   /** For one call of restic. A caller waits 60 seconds for the whole request. */
   private static final Duration RESTIC_TIMEOUT = Duration.ofSeconds(25);
 
@@ -53,6 +54,7 @@ public final class BackupSetup {
   }
 
   /** A witness gets no credentials. */
+  @Override
   public RepositoryReady setUp(RepositorySetup setup, String author)
       throws Refusal, InterruptedException {
     ClusterStatus status = new NodeRequests(api, author).status();
@@ -72,6 +74,7 @@ public final class BackupSetup {
     return new RepositoryReady(setup.repository(), connected.created(), nodes, offline);
   }
 
+  @Override
   public CredentialReceipt accept(CredentialOffer offer) throws Refusal, InterruptedException {
     if (offer.letter().isPresent()) {
       RepositorySetup setup =

@@ -4,7 +4,7 @@ import ha.api.KeyRenewal;
 import ha.api.KeyRenewed;
 import ha.api.Refusal;
 import ha.api.SecretStep;
-import ha.daemon.call.DaemonError;
+import ha.core.call.DaemonError;
 import ha.membership.links.KeyRing;
 import ha.model.NodeName;
 import ha.model.message.Fix;

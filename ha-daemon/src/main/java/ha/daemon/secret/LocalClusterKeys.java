@@ -1,7 +1,7 @@
 package ha.daemon.secret;
 
 import ha.api.Refusal;
-import ha.daemon.call.DaemonError;
+import ha.core.call.DaemonError;
 import ha.membership.links.KeyRing;
 import ha.membership.links.KeyStore;
 import ha.membership.links.LinksException;

@@ -4,7 +4,7 @@ import ha.api.ApiError.Kind;
 import ha.api.NodeSecrets.Trial;
 import ha.api.Refusal;
 import ha.api.RequestError;
-import ha.daemon.call.DaemonError;
+import ha.core.call.DaemonError;
 import ha.fencing.FenceTopology;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;

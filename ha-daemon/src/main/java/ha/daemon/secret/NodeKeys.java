@@ -4,7 +4,8 @@ import ha.api.ApiError.Kind;
 import ha.api.KeyAcceptance;
 import ha.api.NodeKeyList;
 import ha.api.Refusal;
-import ha.daemon.call.DaemonError;
+import ha.core.api.LocalHandlers.NodeKeyCalls;
+import ha.core.call.DaemonError;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.links.KnownKeys;
 import ha.membership.links.LinksException;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * receives no entries until it can authenticate all members. Thread-safe; only {@link #look} and
  * {@link #accept} wait for the disk.
  */
-public final class NodeKeys {
+public final class NodeKeys implements NodeKeyCalls {
   private static final Logger LOG = LoggerFactory.getLogger(NodeKeys.class);
 
   /** The operations that this class needs from the links. */
@@ -146,6 +147,7 @@ public final class NodeKeys {
   }
 
   /** Pins a key that an administrator has accepted. */
+  @Override
   public synchronized NodeKeyList accept(KeyAcceptance wanted, String author) throws Refusal {
     NodeName node = wanted.node();
     NodeKey key = new NodeKey(wanted.key());
@@ -181,6 +183,7 @@ public final class NodeKeys {
     return list();
   }
 
+  @Override
   public NodeKeyList list() {
     SortedMap<NodeName, String> others = new TreeMap<>();
     known.present().forEach((node, key) -> others.put(node, key.text()));

@@ -11,7 +11,7 @@ import ha.api.NodeStatus;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.SecretStep;
-import ha.daemon.call.DaemonError;
+import ha.core.call.DaemonError;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.message.Fix;

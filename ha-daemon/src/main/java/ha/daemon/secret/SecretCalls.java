@@ -8,8 +8,9 @@ import ha.api.NodeSecrets;
 import ha.api.NodeSecrets.Trial;
 import ha.api.Refusal;
 import ha.api.SecretStep;
-import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
+import ha.core.api.LocalHandlers.SecretChangeCalls;
+import ha.core.call.ApiCall;
+import ha.core.call.ApiReply;
 import ha.model.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Handles the API calls that change secrets. Thread-safe and blocking. */
-public final class SecretCalls {
+public final class SecretCalls implements SecretChangeCalls {
 
   private final NodeName self;
   private final LocalClusterKeys keys;
@@ -41,15 +42,18 @@ public final class SecretCalls {
     this.api = api;
   }
 
+  @Override
   public KeyRenewed renewKey(KeyRenewal wanted, String author) throws Refusal {
     return new KeyChange(new NodeRequests(api, author)).run(wanted, keys.fresh());
   }
 
+  @Override
   public FencePasswordChanged changePassword(FencePasswordChange wanted, String author)
       throws Refusal {
     return new PasswordChange(self, new NodeRequests(api, author)).run(wanted);
   }
 
+  @Override
   public NodeSecrets runStep(SecretStep step) throws Refusal {
     List<String> names = List.of();
     Optional<Trial> trial = Optional.empty();

@@ -1,6 +1,7 @@
 package ha.daemon.selffence;
 
-import ha.daemon.blackbox.Note;
+import ha.core.WatchdogPromise;
+import ha.core.blackbox.Note;
 import ha.daemon.blackbox.Recorder;
 import ha.fencing.watchdog.ArmedWatchdog;
 import ha.model.MonoTime;

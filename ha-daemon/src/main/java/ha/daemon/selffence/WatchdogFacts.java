@@ -1,6 +1,7 @@
 package ha.daemon.selffence;
 
-import ha.daemon.controller.state.NodeActivity;
+import ha.core.WatchdogPromise;
+import ha.core.controller.state.NodeActivity;
 import java.util.Optional;
 
 /**

@@ -9,7 +9,7 @@ import ha.api.Alert;
 import ha.api.Mailbox;
 import ha.api.Mailboxes;
 import ha.api.StatusProblem;
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiReply;
 import ha.model.Incarnation;
 import ha.model.OperationKey;
 import ha.model.ResourceId;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Alert;
 import ha.api.StatusProblem;
-import ha.daemon.api.status.AlertFailures;
-import ha.daemon.api.view.QuorumProblems;
+import ha.core.api.status.AlertFailures;
+import ha.core.api.view.QuorumProblems;
 import ha.model.ResourceId;
 import ha.model.plan.Problem.Severity;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import ha.api.Alert;
 import ha.api.AlertMessage;
 import ha.api.ClusterStatus.DownService;
 import ha.api.StatusProblem;
-import ha.daemon.api.view.QuorumProblems;
+import ha.core.api.view.QuorumProblems;
 import ha.model.Incarnation;
 import ha.model.ResourceId;
 import ha.model.json.Json;

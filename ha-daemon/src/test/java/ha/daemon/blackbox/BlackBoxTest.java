@@ -2,6 +2,8 @@ package ha.daemon.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.core.blackbox.FormerEnd;
+import ha.core.blackbox.Note;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Refusal;
 import ha.api.TokenSecret;
-import ha.daemon.api.Routes;
+import ha.core.api.Routes;
 import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;

@@ -1,6 +1,6 @@
 package ha.daemon.http;
 
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiReply;
 import java.util.List;
 
 /** Status responses for tests of VMs. */

@@ -3,9 +3,9 @@ package ha.daemon.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.core.NodeCore;
+import ha.core.NodeCore;
+import ha.core.controller.event.CoreEffect;
+import ha.core.controller.event.CoreEvent;
 import ha.daemon.runtime.loop.Loop;
 import ha.daemon.runtime.loop.LoopTest;
 import ha.membership.agreement.AgreementEffect;

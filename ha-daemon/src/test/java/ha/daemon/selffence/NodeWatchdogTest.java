@@ -3,7 +3,8 @@ package ha.daemon.selffence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ha.daemon.controller.state.NodeActivity;
+import ha.core.WatchdogPromise;
+import ha.core.controller.state.NodeActivity;
 import ha.fencing.watchdog.ArmedWatchdog;
 import ha.model.MonoTime;
 import java.io.IOException;

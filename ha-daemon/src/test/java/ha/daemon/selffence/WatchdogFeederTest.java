@@ -2,7 +2,8 @@ package ha.daemon.selffence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.controller.state.NodeActivity;
+import ha.core.WatchdogPromise;
+import ha.core.controller.state.NodeActivity;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.ArrayList;

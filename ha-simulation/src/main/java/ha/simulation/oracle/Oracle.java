@@ -1,6 +1,6 @@
 package ha.simulation.oracle;
 
-import ha.daemon.controller.state.InterruptedOperation;
+import ha.core.controller.state.InterruptedOperation;
 import ha.membership.agreement.AgreementView;
 import ha.membership.ledger.CorruptLedgerException;
 import ha.model.Incarnation;

@@ -1,9 +1,9 @@
 package ha.simulation.world;
 
-import ha.daemon.api.ApiHandler;
-import ha.daemon.api.config.ApplyHandler;
-import ha.daemon.core.NodeCore;
-import ha.daemon.core.TakeoverVolumes;
+import ha.core.NodeCore;
+import ha.core.TakeoverVolumes;
+import ha.core.api.ApiHandler;
+import ha.core.api.config.ApplyHandler;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.Build;
 import ha.membership.ledger.Electorate;

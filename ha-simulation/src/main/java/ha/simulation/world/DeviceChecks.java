@@ -1,7 +1,7 @@
 package ha.simulation.world;
 
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.state.FenceCheckResult;
+import ha.core.controller.event.CoreEvent;
+import ha.core.controller.state.FenceCheckResult;
 import ha.fencing.FenceAttempt;
 import ha.model.DeviceId;
 import ha.model.NodeName;

@@ -1,6 +1,6 @@
 package ha.simulation.world;
 
-import ha.daemon.controller.event.CoreEffect;
+import ha.core.controller.event.CoreEffect;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Target;
 import ha.model.Incarnation;

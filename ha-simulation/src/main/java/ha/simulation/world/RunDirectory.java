@@ -1,9 +1,9 @@
 package ha.simulation.world;
 
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.state.IncomingMigrations;
-import ha.daemon.controller.state.InterruptedOperation;
-import ha.daemon.controller.state.OrphanedResource;
+import ha.core.controller.event.CoreEvent;
+import ha.core.controller.state.IncomingMigrations;
+import ha.core.controller.state.InterruptedOperation;
+import ha.core.controller.state.OrphanedResource;
 import ha.membership.ledger.LastMan;
 import ha.model.ResourceId;
 import ha.model.history.OperationOutcome;

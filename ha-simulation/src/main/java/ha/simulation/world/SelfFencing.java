@@ -2,13 +2,13 @@ package ha.simulation.world;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.state.NodeActivity;
-import ha.daemon.controller.state.WatchdogReport;
-import ha.daemon.core.NodeCore;
+import ha.core.NodeCore;
+import ha.core.WatchdogPromise;
+import ha.core.controller.event.CoreEvent;
+import ha.core.controller.state.NodeActivity;
+import ha.core.controller.state.WatchdogReport;
 import ha.daemon.selffence.NodeWatchdog;
 import ha.daemon.selffence.WatchdogFacts;
-import ha.daemon.selffence.WatchdogPromise;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
 import ha.model.MonoTime;

@@ -1,9 +1,9 @@
 package ha.simulation.world;
 
-import ha.daemon.blackbox.FormerEnd;
-import ha.daemon.blackbox.Note;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.blackbox.FormerEnd;
+import ha.core.blackbox.Note;
+import ha.core.controller.event.CoreEffect;
+import ha.core.controller.event.CoreEvent;
 import ha.model.Incarnation;
 import java.time.Instant;
 import java.util.List;

@@ -1,11 +1,11 @@
 package ha.simulation.world;
 
-import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
-import ha.daemon.call.Lane;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.core.NodeCore;
+import ha.core.NodeCore;
+import ha.core.call.ApiCall;
+import ha.core.call.ApiReply;
+import ha.core.call.Lane;
+import ha.core.controller.event.CoreEffect;
+import ha.core.controller.event.CoreEvent;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.PeerMessage;

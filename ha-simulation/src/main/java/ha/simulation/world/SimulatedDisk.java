@@ -1,6 +1,6 @@
 package ha.simulation.world;
 
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.controller.event.CoreEvent;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.ledger.DiskWrite;

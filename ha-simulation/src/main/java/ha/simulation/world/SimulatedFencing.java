@@ -2,10 +2,10 @@ package ha.simulation.world;
 
 import static java.util.Objects.requireNonNull;
 
-import ha.daemon.controller.event.ControllerEvent.FenceProgress;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.event.FenceOutcomes;
+import ha.core.controller.event.ControllerEvent.FenceProgress;
+import ha.core.controller.event.CoreEffect;
+import ha.core.controller.event.CoreEvent;
+import ha.core.controller.event.FenceOutcomes;
 import ha.fencing.FenceEffect;
 import ha.fencing.FenceEvent;
 import ha.fencing.FenceMachine;

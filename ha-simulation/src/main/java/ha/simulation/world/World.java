@@ -1,6 +1,6 @@
 package ha.simulation.world;
 
-import ha.daemon.controller.plan.Decider;
+import ha.core.controller.plan.Decider;
 import ha.membership.agreement.Build;
 import ha.membership.agreement.Unsafe;
 import ha.model.NodeName;

@@ -5,7 +5,7 @@ import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.JobMessages.StepReply;
 import ha.api.job.JobMessages.StepReport;
 import ha.api.job.JobMessages.StepVerdict;
-import ha.daemon.api.config.JobFeatures;
+import ha.core.api.config.JobFeatures;
 import ha.jobs.JobDecision;
 import ha.jobs.JobLeader;
 import ha.jobs.JobSchedule;

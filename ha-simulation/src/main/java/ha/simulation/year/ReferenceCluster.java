@@ -10,7 +10,7 @@ import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VolumeRequest;
 import ha.backup.BackupAssessment;
-import ha.daemon.api.config.JobFeatures;
+import ha.core.api.config.JobFeatures;
 import ha.jobs.JobContext;
 import ha.jobs.JobDecision;
 import ha.jobs.JobDraft;

@@ -1,7 +1,7 @@
 package ha.daemon.runtime.agent;
 
 import ha.agents.ResourceNotes;
-import ha.daemon.controller.state.IncomingMigrations;
+import ha.core.controller.state.IncomingMigrations;
 import ha.model.ResourceId;
 import ha.model.snapshot.OperationRecord;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package ha.daemon.runtime.agent;
 
 import ha.agents.ResourceNotes;
-import ha.daemon.controller.state.InterruptedOperation;
+import ha.core.controller.state.InterruptedOperation;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.history.OperationOutcome;

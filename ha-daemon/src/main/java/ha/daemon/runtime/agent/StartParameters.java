@@ -2,7 +2,7 @@ package ha.daemon.runtime.agent;
 
 import ha.agents.AgentResult;
 import ha.agents.ResourceNotes;
-import ha.daemon.controller.state.OrphanedResource;
+import ha.core.controller.state.OrphanedResource;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.json.Json;

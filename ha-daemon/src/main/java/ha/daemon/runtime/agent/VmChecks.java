@@ -8,7 +8,7 @@ import ha.agents.vm.VmDefinition;
 import ha.agents.vm.VmParameters;
 import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds.Need;
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.controller.event.CoreEvent;
 import ha.model.ResourceId;
 import ha.model.snapshot.GuestDigest;
 import ha.model.system.TextFile;

@@ -1,6 +1,6 @@
 package ha.daemon.runtime.agent;
 
-import ha.daemon.controller.state.DependencyPairs;
+import ha.core.controller.state.DependencyPairs;
 import ha.model.ResourceId;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;

@@ -1,6 +1,6 @@
 package ha.daemon.runtime.config;
 
-import ha.daemon.api.config.LinkChanges;
+import ha.core.api.config.LinkChanges;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;

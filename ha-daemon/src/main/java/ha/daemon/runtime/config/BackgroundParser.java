@@ -1,7 +1,7 @@
 package ha.daemon.runtime.config;
 
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.state.NodeReport;
+import ha.core.controller.event.CoreEvent;
+import ha.core.controller.state.NodeReport;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.ledger.LedgerSnapshot;

@@ -1,14 +1,14 @@
 package ha.daemon.runtime.fence;
 
-import ha.daemon.blackbox.FormerEnd;
-import ha.daemon.blackbox.Note;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.identity.DeviceFault;
-import ha.daemon.identity.DeviceFault.Kind;
-import ha.daemon.identity.FatalPowerOff;
-import ha.daemon.identity.LevelEvidence;
-import ha.daemon.identity.PowerLevel;
-import ha.daemon.identity.SharedEvidence;
+import ha.core.blackbox.FormerEnd;
+import ha.core.blackbox.Note;
+import ha.core.controller.event.CoreEvent;
+import ha.core.identity.DeviceFault;
+import ha.core.identity.DeviceFault.Kind;
+import ha.core.identity.FatalPowerOff;
+import ha.core.identity.LevelEvidence;
+import ha.core.identity.PowerLevel;
+import ha.core.identity.SharedEvidence;
 import ha.fencing.ipmi.MachineUuid;
 import ha.model.MonoTime;
 import ha.model.NodeName;

@@ -1,11 +1,11 @@
 package ha.daemon.runtime.fence;
 
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.identity.DeviceFault;
-import ha.daemon.identity.FatalPowerOff;
-import ha.daemon.identity.LevelEvidence;
-import ha.daemon.identity.PowerLevel;
-import ha.daemon.identity.SharedEvidence;
+import ha.core.controller.event.CoreEvent;
+import ha.core.identity.DeviceFault;
+import ha.core.identity.FatalPowerOff;
+import ha.core.identity.LevelEvidence;
+import ha.core.identity.PowerLevel;
+import ha.core.identity.SharedEvidence;
 import ha.fencing.ipmi.MachineUuid;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;

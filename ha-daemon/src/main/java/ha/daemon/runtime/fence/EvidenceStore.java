@@ -1,8 +1,8 @@
 package ha.daemon.runtime.fence;
 
-import ha.daemon.identity.LevelEvidence;
-import ha.daemon.identity.PowerLevel;
-import ha.daemon.identity.SharedEvidence;
+import ha.core.identity.LevelEvidence;
+import ha.core.identity.PowerLevel;
+import ha.core.identity.SharedEvidence;
 import ha.daemon.runtime.loop.WorkThread;
 import ha.model.json.Json;
 import ha.model.system.PrivateFiles;

@@ -1,16 +1,16 @@
 package ha.daemon.runtime.fence;
 
 import ha.agents.executor.Alarm;
+import ha.core.NodeCore;
+import ha.core.controller.event.ControllerEvent;
+import ha.core.controller.event.ControllerEvent.FenceProgress.Failed;
+import ha.core.controller.event.ControllerEvent.FenceProgress.OnEnded;
+import ha.core.controller.event.CoreEffect;
+import ha.core.controller.event.CoreEvent;
+import ha.core.controller.event.FenceOutcomes;
+import ha.core.controller.leader.UnfencedAttribute;
+import ha.core.identity.PowerLevel;
 import ha.daemon.blackbox.BlackBox;
-import ha.daemon.controller.event.ControllerEvent;
-import ha.daemon.controller.event.ControllerEvent.FenceProgress.Failed;
-import ha.daemon.controller.event.ControllerEvent.FenceProgress.OnEnded;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.event.FenceOutcomes;
-import ha.daemon.controller.leader.UnfencedAttribute;
-import ha.daemon.core.NodeCore;
-import ha.daemon.identity.PowerLevel;
 import ha.daemon.secret.FenceDevices;
 import ha.daemon.secret.PasswordFallbackDevice;
 import ha.fencing.FenceHandle;

@@ -1,7 +1,7 @@
 package ha.daemon.runtime.fence;
 
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.state.FenceCheckResult;
+import ha.core.controller.event.CoreEvent;
+import ha.core.controller.state.FenceCheckResult;
 import ha.fencing.FenceAttempt;
 import ha.fencing.NodeDeviceChecks;
 import ha.fencing.device.Cause;

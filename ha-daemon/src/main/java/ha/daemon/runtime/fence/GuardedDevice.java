@@ -1,6 +1,6 @@
 package ha.daemon.runtime.fence;
 
-import ha.daemon.identity.PowerLevel;
+import ha.core.identity.PowerLevel;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;

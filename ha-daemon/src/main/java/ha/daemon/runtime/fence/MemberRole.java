@@ -1,6 +1,6 @@
 package ha.daemon.runtime.fence;
 
-import ha.daemon.core.NodeCore;
+import ha.core.NodeCore;
 import ha.model.Formats;
 import ha.model.MonoTime;
 import ha.model.NodeName;

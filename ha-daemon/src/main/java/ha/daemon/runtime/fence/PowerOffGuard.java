@@ -1,10 +1,10 @@
 package ha.daemon.runtime.fence;
 
+import ha.core.identity.DeviceFault;
+import ha.core.identity.DeviceFault.Kind;
+import ha.core.identity.LevelEvidence;
+import ha.core.identity.PowerLevel;
 import ha.daemon.blackbox.BlackBox;
-import ha.daemon.identity.DeviceFault;
-import ha.daemon.identity.DeviceFault.Kind;
-import ha.daemon.identity.LevelEvidence;
-import ha.daemon.identity.PowerLevel;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceDevice;

@@ -2,10 +2,10 @@ package ha.daemon.runtime.fence;
 
 import static java.util.Objects.requireNonNull;
 
-import ha.daemon.identity.DeviceFault;
-import ha.daemon.identity.DeviceFault.Kind;
-import ha.daemon.identity.LevelEvidence;
-import ha.daemon.identity.PowerLevel;
+import ha.core.identity.DeviceFault;
+import ha.core.identity.DeviceFault.Kind;
+import ha.core.identity.LevelEvidence;
+import ha.core.identity.PowerLevel;
 import ha.fencing.Fencer;
 import ha.fencing.FencerSettings;
 import ha.fencing.NodeDeviceChecks.DeviceCheck;

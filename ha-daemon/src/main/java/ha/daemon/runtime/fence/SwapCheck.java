@@ -1,7 +1,7 @@
 package ha.daemon.runtime.fence;
 
-import ha.daemon.identity.DeviceFault;
-import ha.daemon.identity.PowerLevel;
+import ha.core.identity.DeviceFault;
+import ha.core.identity.PowerLevel;
 import ha.fencing.Fencer;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceDevice;

@@ -1,7 +1,7 @@
 package ha.daemon.runtime.hardware;
 
-import ha.daemon.api.status.HardwareReadings;
-import ha.daemon.controller.state.HostProblem;
+import ha.core.api.status.HardwareReadings;
+import ha.core.controller.state.HostProblem;
 import ha.daemon.runtime.fence.FenceAdapter;
 import ha.daemon.runtime.loop.Loop;
 import ha.fencing.device.BmcDevice;

@@ -1,6 +1,6 @@
 package ha.daemon.runtime.hardware;
 
-import ha.daemon.api.status.SensorReport;
+import ha.core.api.status.SensorReport;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.Optional;

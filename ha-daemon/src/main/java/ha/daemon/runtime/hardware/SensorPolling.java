@@ -2,9 +2,9 @@ package ha.daemon.runtime.hardware;
 
 import ha.agents.hardware.HostSensors;
 import ha.api.NodeHardware.Source;
-import ha.daemon.api.status.BmcAssignment;
-import ha.daemon.api.status.SensorReport;
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.api.status.BmcAssignment;
+import ha.core.api.status.SensorReport;
+import ha.core.controller.event.CoreEvent;
 import ha.daemon.runtime.hardware.SensorPoll.Sample;
 import ha.fencing.BmcSensors;
 import ha.fencing.device.Cause;

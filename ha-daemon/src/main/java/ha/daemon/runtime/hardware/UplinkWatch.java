@@ -2,7 +2,7 @@ package ha.daemon.runtime.hardware;
 
 import ha.agents.guest.ConfiguredVm;
 import ha.agents.vm.VmDefinition;
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.controller.event.CoreEvent;
 import ha.host.domain.TypedVms;
 import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.DaemonTasks;

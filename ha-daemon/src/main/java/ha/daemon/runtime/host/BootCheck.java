@@ -1,6 +1,6 @@
 package ha.daemon.runtime.host;
 
-import ha.daemon.controller.state.HostProblem;
+import ha.core.controller.state.HostProblem;
 import ha.model.system.OptionalFiles;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

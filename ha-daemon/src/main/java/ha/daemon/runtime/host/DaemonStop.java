@@ -1,7 +1,7 @@
 package ha.daemon.runtime.host;
 
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.state.OperationNote;
+import ha.core.controller.event.CoreEvent;
+import ha.core.controller.state.OperationNote;
 import ha.host.schedule.DaemonTasks;
 import ha.model.Formats;
 import ha.model.MonoTime;

@@ -1,6 +1,6 @@
 package ha.daemon.runtime.host;
 
-import ha.daemon.controller.state.HostProblem;
+import ha.core.controller.state.HostProblem;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

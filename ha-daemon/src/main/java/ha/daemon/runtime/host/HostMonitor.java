@@ -1,8 +1,8 @@
 package ha.daemon.runtime.host;
 
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.state.HostProblem;
-import ha.daemon.controller.state.HostProblem.Kind;
+import ha.core.controller.event.CoreEvent;
+import ha.core.controller.state.HostProblem;
+import ha.core.controller.state.HostProblem.Kind;
 import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.MonoTime;

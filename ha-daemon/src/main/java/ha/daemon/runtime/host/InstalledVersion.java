@@ -1,7 +1,7 @@
 package ha.daemon.runtime.host;
 
 import ha.api.Product;
-import ha.daemon.api.view.ApiView;
+import ha.core.api.view.ApiView;
 import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.system.TextFile;

@@ -1,7 +1,7 @@
 package ha.daemon.runtime.host;
 
 import ha.api.RequestError;
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiReply;
 import ha.model.Durations;
 import ha.model.message.Fix;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package ha.daemon.runtime.host;
 
-import ha.daemon.controller.state.HostProblem;
+import ha.core.controller.state.HostProblem;
 import ha.model.MonoTime;
 import ha.model.Shell;
 import ha.model.system.OwnerOnly;

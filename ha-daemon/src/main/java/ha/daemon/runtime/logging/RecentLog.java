@@ -4,7 +4,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import ha.daemon.call.ApiCall;
+import ha.core.call.ApiCall;
 import ha.daemon.http.Audit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

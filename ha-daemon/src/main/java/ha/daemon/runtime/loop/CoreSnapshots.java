@@ -1,7 +1,7 @@
 package ha.daemon.runtime.loop;
 
-import ha.daemon.controller.Controller;
-import ha.daemon.core.NodeCore;
+import ha.core.NodeCore;
+import ha.core.controller.Controller;
 import ha.host.schedule.CoreSnapshot;
 import ha.model.MonoTime;
 import ha.model.NodeName;

@@ -2,12 +2,12 @@ package ha.daemon.runtime.loop;
 
 import ha.api.ApiError;
 import ha.api.RequestError;
-import ha.daemon.api.view.ApiView;
-import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.core.NodeCore;
+import ha.core.NodeCore;
+import ha.core.api.view.ApiView;
+import ha.core.call.ApiCall;
+import ha.core.call.ApiReply;
+import ha.core.controller.event.CoreEffect;
+import ha.core.controller.event.CoreEvent;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.MonoTime;
 import ha.model.Term;

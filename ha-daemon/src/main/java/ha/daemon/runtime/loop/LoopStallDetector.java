@@ -1,6 +1,6 @@
 package ha.daemon.runtime.loop;
 
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.controller.event.CoreEvent;
 import java.time.Duration;
 import java.util.Optional;
 

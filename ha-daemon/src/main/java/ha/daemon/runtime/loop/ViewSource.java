@@ -1,6 +1,6 @@
 package ha.daemon.runtime.loop;
 
-import ha.daemon.api.view.ApiView;
+import ha.core.api.view.ApiView;
 
 /** Gives a background task the core's current view, which is too costly to copy on each tick. */
 @FunctionalInterface

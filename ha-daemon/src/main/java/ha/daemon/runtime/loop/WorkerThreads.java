@@ -1,8 +1,8 @@
 package ha.daemon.runtime.loop;
 
-import ha.daemon.call.Lane;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.call.Lane;
+import ha.core.controller.event.CoreEffect;
+import ha.core.controller.event.CoreEvent;
 import ha.fencing.watchdog.RealTimePriority;
 import java.util.EnumMap;
 import java.util.Locale;

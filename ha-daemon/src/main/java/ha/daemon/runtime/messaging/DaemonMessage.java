@@ -1,8 +1,8 @@
 package ha.daemon.runtime.messaging;
 
-import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
-import ha.daemon.controller.event.ControllerMessage;
+import ha.core.call.ApiCall;
+import ha.core.call.ApiReply;
+import ha.core.controller.event.ControllerMessage;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.links.KnownKeys;
 import ha.model.Incarnation;

@@ -2,7 +2,7 @@ package ha.daemon.runtime.messaging;
 
 import ha.api.ApiJson;
 import ha.api.RequestError;
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiReply;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.links.Links;
 import ha.model.NodeName;

@@ -1,8 +1,8 @@
 package ha.daemon.runtime.metrics;
 
 import ha.api.metrics.Metrics;
-import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiCall;
+import ha.core.call.ApiReply;
 import ha.model.NodeName;
 import java.io.IOException;
 import java.net.InetSocketAddress;

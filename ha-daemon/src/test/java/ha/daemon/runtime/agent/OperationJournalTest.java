@@ -2,7 +2,7 @@ package ha.daemon.runtime.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.controller.state.InterruptedOperation;
+import ha.core.controller.state.InterruptedOperation;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;

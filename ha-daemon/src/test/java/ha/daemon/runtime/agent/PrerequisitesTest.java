@@ -7,7 +7,7 @@ import ha.agents.command.MonoClock;
 import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.api.NodeNeeds.Need;
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.controller.event.CoreEvent;
 import ha.host.schedule.TaskScheduler;
 import ha.model.definition.Definitions;
 import ha.model.plan.PlannedAction.Operation;

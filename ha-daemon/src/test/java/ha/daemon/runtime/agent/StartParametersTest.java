@@ -3,7 +3,7 @@ package ha.daemon.runtime.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentResult;
-import ha.daemon.controller.state.OrphanedResource;
+import ha.core.controller.state.OrphanedResource;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ha.api.Here;
-import ha.daemon.call.ApiReply;
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.call.ApiReply;
+import ha.core.controller.event.CoreEvent;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.ledger.LogEntry;

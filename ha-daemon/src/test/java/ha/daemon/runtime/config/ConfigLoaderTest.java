@@ -2,6 +2,8 @@ package ha.daemon.runtime.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.agents.AgentsCatalog;
+import ha.core.api.InlineVmSamples;
 import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
@@ -10,6 +12,7 @@ import ha.model.plan.PlannedAction.Operation;
 import ha.policy.Scheduler;
 import ha.policy.whatif.WhatIf;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -56,5 +59,26 @@ class ConfigLoaderTest {
   void configuredTimeoutTakesPrecedence() {
     assertThat(timeouts(", operations: {start: {timeout: 5min}}", "")).containsEntry("vm", "5min");
     assertThat(timeouts("", "operations: {timeout: 30s}")).containsEntry("unit", "30s");
+  }
+
+  @Test
+  void refusesInvalidDefinitionsButLoadsStoredOnes() {
+    String libvirt = InlineVmSamples.yaml("libvirt");
+    String copy =
+        libvirt
+            .substring(libvirt.indexOf("  web:"))
+            .replace("web", "copy")
+            .replace("0b5f6c1e-", "0B5F6C1E");
+    AgentsCatalog agents = new AgentsCatalog();
+    assertThat(ConfigLoader.read("f", libvirt, agents).definitions()).isPresent();
+    for (String yaml :
+        List.of(
+            libvirt + copy,
+            libvirt.replace("</domain>", ""),
+            libvirt.replace("uuid", "title"),
+            InlineVmSamples.yaml("xen").replace("br0']", "br0'"))) {
+      assertThat(ConfigLoader.read("f", yaml, agents).definitions()).as(yaml).isEmpty();
+      assertThat(ConfigLoader.recorded(yaml)).isPresent();
+    }
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.ApiError;
 import ha.api.ApplyRequest;
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiReply;
 import ha.membership.ledger.DirectoryDisk;
 import ha.membership.ledger.DiskWrite;
 import ha.membership.ledger.LedgerStore;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ha.daemon.controller.event.ControllerEvent.FenceProgress;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.controller.event.ControllerEvent.FenceProgress;
+import ha.core.controller.event.CoreEffect;
+import ha.core.controller.event.CoreEvent;
 import ha.daemon.runtime.config.ConfigLoader;
 import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.MemoryPower;

@@ -2,7 +2,7 @@ package ha.daemon.runtime.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.controller.event.CoreEvent;
 import ha.daemon.runtime.config.ConfigLoader;
 import ha.fencing.FenceAttempt;
 import ha.fencing.NodeDeviceChecks;

@@ -2,8 +2,8 @@ package ha.daemon.runtime.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.identity.DeviceFault;
-import ha.daemon.identity.PowerLevel;
+import ha.core.identity.DeviceFault;
+import ha.core.identity.PowerLevel;
 import ha.daemon.runtime.config.ConfigLoader;
 import ha.fencing.Fencer;
 import ha.fencing.FencerSettings;

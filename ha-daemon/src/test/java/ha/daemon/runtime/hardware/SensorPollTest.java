@@ -1,11 +1,11 @@
 package ha.daemon.runtime.hardware;
 
-import static ha.daemon.controller.Samples.ALICE;
-import static ha.daemon.controller.Samples.BOB;
+import static ha.core.controller.Samples.ALICE;
+import static ha.core.controller.Samples.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.api.status.SensorReport;
-import ha.daemon.controller.Samples;
+import ha.core.api.status.SensorReport;
+import ha.core.controller.Samples;
 import ha.daemon.runtime.hardware.SensorPoll.Sample;
 import ha.fencing.BmcSensors;
 import ha.fencing.device.Cause;

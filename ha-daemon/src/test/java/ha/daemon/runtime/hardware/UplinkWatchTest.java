@@ -2,7 +2,7 @@ package ha.daemon.runtime.hardware;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.controller.event.CoreEvent;
 import ha.daemon.runtime.loop.VirtualTasks;
 import ha.model.NodeName;
 import ha.model.ResourceId;

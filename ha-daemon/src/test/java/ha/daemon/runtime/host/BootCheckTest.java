@@ -2,7 +2,7 @@ package ha.daemon.runtime.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.controller.state.HostProblem;
+import ha.core.controller.state.HostProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package ha.daemon.runtime.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.command.ProcFs;
-import ha.daemon.controller.state.HostProblem;
+import ha.core.controller.state.HostProblem;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

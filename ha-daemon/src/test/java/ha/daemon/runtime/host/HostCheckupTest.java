@@ -3,7 +3,7 @@ package ha.daemon.runtime.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Here;
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiReply;
 import ha.model.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;

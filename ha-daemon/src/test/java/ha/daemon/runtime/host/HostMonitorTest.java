@@ -3,8 +3,8 @@ package ha.daemon.runtime.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.state.HostProblem;
+import ha.core.controller.event.CoreEvent;
+import ha.core.controller.state.HostProblem;
 import ha.daemon.runtime.host.StateDiskCheck.Space;
 import ha.model.MonoTime;
 import java.io.IOException;

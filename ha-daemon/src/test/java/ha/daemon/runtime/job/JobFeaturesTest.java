@@ -11,7 +11,7 @@ import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.JobMessages.StepReport;
 import ha.api.job.JobMessages.StepVerdict;
 import ha.api.job.VolumeRequest;
-import ha.daemon.api.config.JobFeatures;
+import ha.core.api.config.JobFeatures;
 import ha.daemon.runtime.loop.VirtualTasks;
 import ha.jobs.runtime.JobEnvironment;
 import ha.jobs.runtime.JobRunner;

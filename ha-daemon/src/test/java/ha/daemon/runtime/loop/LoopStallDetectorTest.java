@@ -2,7 +2,7 @@ package ha.daemon.runtime.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.controller.event.CoreEvent;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -3,12 +3,12 @@ package ha.daemon.runtime.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Endpoints;
-import ha.daemon.api.ApiHandler;
-import ha.daemon.api.config.ApplyHandler;
-import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.core.NodeCore;
+import ha.core.NodeCore;
+import ha.core.api.ApiHandler;
+import ha.core.api.config.ApplyHandler;
+import ha.core.call.ApiCall;
+import ha.core.call.ApiReply;
+import ha.core.controller.event.CoreEffect;
 import ha.daemon.runtime.Bootstrap;
 import ha.daemon.runtime.config.ConfigLoader;
 import ha.membership.agreement.AgreementEffect;

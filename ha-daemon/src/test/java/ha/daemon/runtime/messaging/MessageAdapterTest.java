@@ -3,10 +3,10 @@ package ha.daemon.runtime.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ha.daemon.call.ApiCall;
-import ha.daemon.call.ApiReply;
-import ha.daemon.controller.event.CoreEffect;
-import ha.daemon.controller.event.CoreEvent;
+import ha.core.call.ApiCall;
+import ha.core.call.ApiReply;
+import ha.core.controller.event.CoreEffect;
+import ha.core.controller.event.CoreEvent;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.links.KeyRing;

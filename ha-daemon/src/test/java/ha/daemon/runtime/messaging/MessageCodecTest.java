@@ -3,7 +3,7 @@ package ha.daemon.runtime.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ha.daemon.call.ApiReply;
+import ha.core.call.ApiReply;
 import ha.model.limit.LimitExceededException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

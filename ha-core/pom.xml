@@ -1,0 +1,31 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>ha</groupId>
+    <artifactId>ha</artifactId>
+    <version>1.2.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>ha-core</artifactId>
+  <name>ha-core</name>
+  <description>The decisions of one node, without threads, clocks or I/O</description>
+
+  <properties>
+    <test.classes>concurrent</test.classes>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-policy-engine</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-membership</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-host</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-fencing</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-jobs</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-storage</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-vm</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-backup</artifactId></dependency>
+    <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,356 @@
+package ha.core.api.config;
+
+import ha.api.ApplyAnswer;
+import ha.api.ApplyRequest;
+import ha.api.NodeNeeds;
+import ha.api.PlanSummary;
+import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.api.VolumeError;
+import ha.core.api.replica.OutdatedReplicas;
+import ha.core.api.view.ApiView;
+import ha.core.api.view.PlanSummaries;
+import ha.core.api.view.WrongVolumes;
+import ha.core.api.whatif.FailoverCheck;
+import ha.core.call.CallResult;
+import ha.core.controller.leader.ObsoleteFailures;
+import ha.core.controller.plan.Decider;
+import ha.membership.agreement.Build;
+import ha.model.Formats;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.MigrationSettings;
+import ha.model.definition.NodeDefinition;
+import ha.model.definition.SourcePosition;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.Removal;
+import ha.model.ledger.Revision;
+import ha.model.message.Fix;
+import ha.model.vm.VmSpec;
+import ha.model.yaml.ReadResult;
+import ha.model.yaml.YamlReader;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.syntax.Findings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/** Validates a new configuration, computes its diff and plan, and turns it into a log entry. */
+public final class ApplyHandler {
+  private final BiFunction<String, String, ReadResult> reader;
+  private final Consumer<String> prepare;
+
+  /**
+   * @param reader parses a configuration, given a file label and the text
+   */
+  public ApplyHandler(BiFunction<String, String, ReadResult> reader) {
+    this(reader, yaml -> {});
+  }
+
+  /**
+   * @param prepare called with each configuration text before it is appended to the log
+   */
+  public ApplyHandler(BiFunction<String, String, ReadResult> reader, Consumer<String> prepare) {
+    this.reader = reader;
+    this.prepare = prepare;
+  }
+
+  public CallResult handle(ApplyRequest request, String author, ApiView s, Decider decider)
+      throws Refusal {
+    if (s.leading().isEmpty()) {
+      throw s.noLeader();
+    }
+    long base = s.revision();
+    requireCurrentBase(request, base);
+    ReadResult read = reader.apply(request.file(), request.yaml());
+    List<Finding> findings = new ArrayList<>(read.findings());
+    if (s.format() < Formats.NEW_KEY_NAMES) {
+      findings.addAll(YamlReader.errorsBeforeUpgrade(request.file(), request.yaml()));
+    }
+    if (read.definitions().isPresent()) {
+      Definitions next = read.definitions().get();
+      requireSafe(s, request.yaml(), next);
+      s.definitions().ifPresent(now -> findings.addAll(LinkChanges.needingRestart(now, next)));
+      unencryptedMigration(s, next).ifPresent(findings::add);
+      findings.addAll(RiskWarnings.added(s, next));
+    }
+    VmEdits vms =
+        read.definitions().isEmpty()
+            ? VmEdits.NONE
+            : VmEdits.of(request, read.definitions().get(), s);
+    List<Finding> undone = reverted(request, s);
+    findings.addAll(undone);
+    String before = s.record().revision().map(Revision::yaml).orElse("");
+    String diff = ConfigDiff.of(before, request.yaml(), Revision.label(base), request.file());
+    PlanSummary plan =
+        read.definitions()
+            .map(d -> vms.addedTo(planned(d, s, decider), d, s))
+            .orElse(PlanSummary.EMPTY)
+            .with(undone.stream().map(Finding::message).toList());
+    List<Finding> omitted = new ArrayList<>();
+    if (s.definitions().isPresent() && read.definitions().isPresent()) {
+      RemovalWarnings removals =
+          new RemovalWarnings(s.definitions().get(), read.definitions().get());
+      if (!request.file().equals(ApplyRequest.EDITED)) {
+        omitted.addAll(removals.omitted(s.record().volumes(), request.removeVms()));
+      }
+      findings.addAll(omitted);
+      findings.addAll(removals.lostDependencies(id -> keepsRunning(id, plan, s)));
+    }
+    ApplyAnswer answer =
+        new ApplyAnswer(
+            base,
+            findings,
+            diff,
+            plan,
+            Optional.empty(),
+            Optional.empty(),
+            vms.previews(),
+            vms.omitted());
+    if (request.dryRun() && answer.valid()) {
+      return withPrerequisites(answer, read.definitions().orElseThrow(), omitted, vms, s, decider);
+    }
+    if (!answer.valid() || diff.isEmpty()) {
+      return CallResult.answered(answer);
+    }
+    return commit(request, read.definitions().orElseThrow(), answer, author, s);
+  }
+
+  private CallResult commit(
+      ApplyRequest request, Definitions next, ApplyAnswer answer, String author, ApiView s) {
+    List<LedgerEntry> entries = entries(request.yaml(), next, author, request.reason(), s);
+    entries.addAll(RemovedOverrides.lift(next, author, s));
+    return new CallResult.ToCommit(
+        entries, true, (cursor, record) -> recorded(answer, request.yaml(), cursor, record));
+  }
+
+  /** Only the user knows who can reach the network, so each new value gets this warning. */
+  private static Optional<Finding> unencryptedMigration(ApiView s, Definitions next) {
+    Optional<String> before =
+        s.definitions().flatMap(now -> MigrationSettings.of(now).privateNetwork());
+    return MigrationSettings.of(next)
+        .privateNetwork()
+        .filter(network -> !before.equals(Optional.of(network)))
+        .map(network ->
+            new Finding(
+                ApplyWarning.MIGRATION_UNENCRYPTED,
+                Finding.Severity.WARNING,
+                SourcePosition.NONE,
+                "live migrations will send the memory of VMs unencrypted through "
+                    + network
+                    + ", where anyone with access can read or change it",
+                "",
+                "set 'private-migration-network' only for a link that no guest and no other host"
+                    + " can reach"));
+  }
+
+  private static List<Finding> reverted(ApplyRequest request, ApiView s) {
+    List<Revision> revisions = s.record().revisions();
+    boolean rollback =
+        revisions.stream().anyMatch(r -> Revision.label(r.number()).equals(request.file()));
+    // A caller that names its base has edited the current revision, so every change is intended.
+    return rollback || request.base().isPresent()
+        ? List.of()
+        : RevertedRevisions.by(request.yaml(), revisions);
+  }
+
+  private static boolean keepsRunning(ResourceId id, PlanSummary plan, ApiView s) {
+    return s.reports().values().stream().anyMatch(report -> ResourceChanges.mayRun(id, report))
+        && plan.downtime().stream().noneMatch(down -> down.resource().base().equals(id.value()));
+  }
+
+  /** The log entries for a configuration that a job has edited. */
+  public List<LedgerEntry> entries(String yaml, String author, String reason, ApiView s)
+      throws Refusal {
+    ReadResult read = reader.apply("cluster.yaml", yaml);
+    if (read.definitions().isEmpty()) {
+      throw new Refusal(
+          VolumeError.VOLUME_CONFIGURATION_INVALID,
+          "the changed configuration would be invalid: "
+              + read.error().map(Finding::message).orElse(""),
+          Fix.hactl("config", "edit"));
+    }
+    requireSafe(s, yaml, read.definitions().get());
+    return entries(yaml, read.definitions().get(), author, reason, s);
+  }
+
+  public String diff(String before, String after) {
+    return ConfigDiff.of(before, after, "current configuration", "new configuration");
+  }
+
+  private List<LedgerEntry> entries(
+      String yaml, Definitions next, String author, String reason, ApiView s) {
+    prepare.accept(yaml);
+    List<LedgerEntry> entries = new ArrayList<>();
+    // These come first, so that a new node is never configured while its state is unknown.
+    entries.addAll(NodeChanges.newcomers(s, next));
+    List<Removal> removals =
+        s.definitions().map(now -> new ResourceChanges(s, now, next).removals()).orElse(List.of());
+    entries.add(new LedgerEntry.DefinitionsApplied(s.at(), yaml, author, reason, removals));
+    return entries;
+  }
+
+  private static void requireCurrentBase(ApplyRequest request, long base) throws Refusal {
+    if (request.base().isPresent() && request.base().get() != base) {
+      throw new Refusal(
+          RequestError.CONFIGURATION_CONFLICT,
+          "someone else changed the configuration: the current revision is "
+              + base
+              + ", but your change is based on revision "
+              + request.base().get(),
+          Fix.hactl("config", "diff", request.file())
+              .after("review the other change before you apply again"));
+    }
+  }
+
+  /** Reads the revision number from the cluster state, because other entries may intervene. */
+  private static ApplyAnswer recorded(
+      ApplyAnswer shown, String yaml, String cursor, ClusterRecord record) {
+    long revision =
+        record.revisions().reversed().stream()
+            .filter(r -> r.yaml().equals(yaml))
+            .findFirst()
+            .map(Revision::number)
+            .orElse(shown.base() + 1);
+    return new ApplyAnswer(
+        shown.base(),
+        shown.findings(),
+        shown.diff(),
+        shown.plan(),
+        Optional.of(revision),
+        Optional.of(cursor),
+        shown.vms(),
+        List.of());
+  }
+
+  /**
+   * Queries the nodes for missing prerequisites. Only those that this change introduces are risks;
+   * existing ones are just reported again.
+   */
+  private static CallResult withPrerequisites(
+      ApplyAnswer answer,
+      Definitions next,
+      List<Finding> omitted,
+      VmEdits vms,
+      ApiView s,
+      Decider decider) {
+    List<String> warnings =
+        answer.diff().isEmpty()
+            ? List.of()
+            : FailoverCheck.warnings(NodeChanges.newcomers(s, next), next, s, decider);
+    SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(next, s, decider);
+    SortedMap<NodeName, NodeNeeds> already =
+        s.definitions()
+            .map(now -> ResourcePrerequisites.of(now, s, decider))
+            .orElseGet(TreeMap::new);
+    return CallResult.NeedsNodeQuery.of(
+        needs,
+        answers -> {
+          MissingPrerequisites unmet = new MissingPrerequisites(next, needs, answers);
+          PlanSummary plan =
+              unmet.replanned(
+                  answer.plan(), s, decider, d -> vms.addedTo(planned(next, s, d), next, s));
+          List<String> failures = omitted.stream().map(Finding::message).toList();
+          return answer.with(
+              unmet.findings(already, s),
+              unmet.in(plan, already).withWarnings(warnings).withFailures(failures));
+        });
+  }
+
+  private static void requireFormat(int format, boolean used, String what, ApiView s)
+      throws Refusal {
+    if (used && s.format() < format) {
+      throw new Refusal(
+          RequestError.UPGRADE_REQUIRED,
+          what + " is not supported until every node runs a newer version of the daemon",
+          Fix.hactl("status")
+              .after("upgrade the nodes that run an older version; to list them, run"));
+    }
+  }
+
+  /** Refuses keys and values that an older daemon of the cluster could not read. */
+  private static void requireReadable(ApiView s, String yaml, Definitions next) throws Refusal {
+    Optional<Findings.NewSyntax> key =
+        s.format() < Build.NEWEST ? YamlReader.newerThan(s.format(), yaml) : Optional.empty();
+    if (key.isPresent()) {
+      requireFormat(key.get().since(), true, "'" + key.get().text() + "'", s);
+    }
+    requireFormat(
+        Formats.SILENCES,
+        next.cluster().range().written(),
+        "a minimum or maximum for 'detection'",
+        s);
+    requireFormat(
+        Formats.REDFISH,
+        next.fenceDevices().values().stream().anyMatch(FenceDeviceDefinition::isRedfish),
+        "the fence agent 'redfish'",
+        s);
+    requireFormat(
+        Formats.SINGLE_FAILURES,
+        next.vms().values().stream().anyMatch(VmSpec::usesLibraryOrOva),
+        "an image from the library or from an OVA",
+        s);
+    requireFormat(
+        Formats.VM_CLONES,
+        next.vms().values().stream().anyMatch(VmSpec::needsFurtherController),
+        "virtio-scsi or a sixth SATA disk",
+        s);
+    long linkCounts =
+        next.nodes().values().stream()
+            .filter(NodeDefinition::hasLinks)
+            .map(node -> node.links().size())
+            .distinct()
+            .count();
+    requireFormat(
+        Formats.SINGLE_FAILURES,
+        linkCounts > 1 && !next.witnesses().isEmpty(),
+        "a witness with fewer links than the servers",
+        s);
+  }
+
+  /** Refuses a configuration that is valid in itself but unsafe for the running cluster. */
+  private static void requireSafe(ApiView s, String yaml, Definitions next) throws Refusal {
+    requireReadable(s, yaml, next);
+    if (s.definitions().isEmpty()) {
+      return;
+    }
+    Definitions now = s.definitions().get();
+    String name = now.cluster().name();
+    if (!next.cluster().name().equals(name)) {
+      throw new Refusal(
+          RequestError.CLUSTER_NAME_CHANGED,
+          "the cluster name cannot be changed from "
+              + name
+              + " to "
+              + next.cluster().name()
+              + ": a node would be unable to rejoin the cluster after a restart",
+          Fix.advice("write cluster: {name: " + name + "}"));
+    }
+    new OutdatedReplicas(s, now).requireRememberedBy(next);
+    WrongVolumes.requireNoNewConflict(now, next, s.record());
+    NodeChanges nodes = new NodeChanges(s, now, next);
+    nodes.requireRemovedNodesOff();
+    nodes.requireQuorum();
+    new ResourceChanges(s, now, next).requireKeptResourcesUnchanged();
+  }
+
+  private static PlanSummary planned(Definitions definitions, ApiView s, Decider decider) {
+    List<LedgerEntry> follows = new ArrayList<>(NodeChanges.newcomers(s, definitions));
+    s.definitions()
+        .ifPresent(
+            now -> follows.addAll(ObsoleteFailures.entries(now, definitions, s.record(), s.at())));
+    List<String> warnings =
+        s.definitions()
+            .map(now -> new ResourceChanges(s, now, definitions).warnings(definitions))
+            .orElse(List.of());
+    return PlanSummaries.of(PlanSummaries.planAfter(follows, definitions, s, decider), s)
+        .with(warnings);
+  }
+}

@@ -1,0 +1,155 @@
+package ha.core.api.config;
+
+import ha.agents.guest.ConfiguredVm;
+import ha.api.ApplyAnswer;
+import ha.api.ApplyRequest;
+import ha.api.PlanSummary;
+import ha.api.Refusal;
+import ha.api.VmErrors;
+import ha.core.api.view.ApiView;
+import ha.host.domain.TypedVms;
+import ha.jobs.JobLocks;
+import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.vm.VmRecord;
+import ha.model.vm.VmSpec;
+import ha.vm.InvalidVmException;
+import ha.vm.VmChange;
+import ha.vm.VmPlanner;
+import ha.vm.job.VmJobs;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The changes that a new configuration makes to the section {@code vms}.
+ *
+ * @param omitted the VMs that it removes without permission
+ * @param risks the disks that it takes away from guests
+ */
+record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, List<String> risks) {
+  static final VmEdits NONE = new VmEdits(List.of(), List.of(), List.of());
+
+  /** Refuses a change that no job could carry out. */
+  static VmEdits of(ApplyRequest request, Definitions next, ApiView view) throws Refusal {
+    Map<ResourceId, VmSpec> before =
+        view.definitions().map(Definitions::vms).orElseGet(TreeMap::new);
+    Set<ResourceId> edited = new TreeSet<>(before.keySet());
+    edited.addAll(next.vms().keySet());
+    edited.removeIf(name -> Objects.equals(before.get(name), next.vms().get(name)));
+    for (ResourceId name : edited) {
+      new JobLocks(JobFeatures.ALL, view.record().jobs()).requireFree(VmJobs.LOCK, name);
+      VmSpec spec = next.vms().get(name);
+      if (spec != null) {
+        requireSameVm(name, spec, view);
+      }
+    }
+    // Such a command names its resource, and is not concerned with other VMs.
+    boolean named = request.file().equals(ApplyRequest.EDITED);
+    List<ApplyAnswer.VmPreview> previews = new ArrayList<>();
+    List<String> risks = new ArrayList<>();
+    for (ResourceId name : VmPlanner.unapplied(next, view.record())) {
+      if (edited.contains(name) || !named) {
+        List<VmChange> changes = changes(name, next, view, edited.contains(name));
+        previews.add(
+            new ApplyAnswer.VmPreview(
+                name, changes.stream().map(VmChange::text).toList(), edited.contains(name)));
+        for (VmChange change : changes) {
+          if (change instanceof VmChange.DiskDetachment(String disk)) {
+            risks.add(
+                name + " loses access to its disk " + disk + "; unmount it in the guest first");
+          }
+        }
+      }
+    }
+    List<ResourceId> omitted =
+        edited.stream()
+            .filter(name ->
+                !(named && request.dryRun())
+                    && !next.vms().containsKey(name)
+                    && !request.removeVms().contains(name))
+            .toList();
+    if (!request.dryRun() && !omitted.isEmpty()) {
+      throw new Refusal(VmErrors.omitted(omitted));
+    }
+    return new VmEdits(previews, omitted, risks);
+  }
+
+  /** Adds the effects of jobs, which the scheduler's plan does not contain. */
+  PlanSummary addedTo(PlanSummary plan, Definitions next, ApiView view) {
+    List<PlanSummary.Step> steps = new ArrayList<>(plan.steps());
+    List<PlanSummary.Downtime> downtime = new ArrayList<>(plan.downtime());
+    next.vms()
+        .forEach((name, spec) ->
+            view.reports()
+                .forEach((node, report) -> {
+                  if (previews.stream().anyMatch(vm -> vm.name().equals(name))
+                      && VmPlanner.restarts(name, spec, view.record())
+                      && ResourceChanges.mayRun(name, report)) {
+                    steps.add(
+                        new PlanSummary.Step(
+                            "restart",
+                            name.value(),
+                            Optional.of(node),
+                            Optional.of(node),
+                            "its '" + VmSpec.RESTART_SERIAL + "' has increased",
+                            Optional.of(name + " shuts down and boots again")));
+                    downtime.add(new PlanSummary.Downtime(name, Duration.ZERO));
+                  }
+                }));
+    return new PlanSummary(steps, downtime, plan.risks(), plan.failures(), plan.warnings())
+        .with(risks);
+  }
+
+  private static List<VmChange> changes(
+      ResourceId name, Definitions next, ApiView view, boolean edited) throws Refusal {
+    try {
+      return VmPlanner.of(
+              name, Objects.requireNonNull(next.vms().get(name)), TypedVms.of(view.record()))
+          .changes();
+    } catch (InvalidVmException e) {
+      if (edited) {
+        throw new Refusal(VmErrors.invalidChange(name, e.getMessage()));
+      }
+      return List.of(); // An earlier mistake must not block other changes.
+    }
+  }
+
+  /**
+   * Refuses changes that would reach the scheduler before any job has run, and would stop the
+   * running guest.
+   */
+  private static void requireSameVm(ResourceId name, VmSpec spec, ApiView view) throws Refusal {
+    VmRecord vm = view.record().vm(name).orElse(null);
+    boolean inline =
+        view.definitions()
+            .filter(
+                now -> !now.vms().containsKey(name) && ConfiguredVm.named(now, name).isPresent())
+            .isPresent();
+    // A VM that has left the section keeps its record, and can return while it is stopped.
+    if (inline
+        && (vm == null
+            || !view.isSettled()
+            || view.reports().values().stream()
+                .anyMatch(report -> ResourceChanges.mayRun(name, report)))) {
+      String command = vm == null ? "run: hactl vm convert " : "first run: hactl stop ";
+      throw new Refusal(
+          VmErrors.invalidChange(
+              name, "it exists in the section 'resources'; to move it, " + command + name));
+    }
+    if (vm != null
+        && (vm.hypervisor() != spec.hypervisor() || !vm.volume().equals(spec.volume(name)))) {
+      throw new Refusal(
+          VmErrors.invalidChange(
+              name,
+              "it was created for %s on the volume %s; keep both, or use another name for a new VM"
+                  .formatted(vm.hypervisor().text(), vm.volume())));
+    }
+  }
+}

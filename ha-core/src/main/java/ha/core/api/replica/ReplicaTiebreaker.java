@@ -1,0 +1,75 @@
+package ha.core.api.replica;
+
+import ha.core.api.view.ApiView;
+import ha.core.api.view.InstanceStates;
+import ha.core.controller.state.NodeReport;
+import ha.core.controller.state.Priorities;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.definition.Definitions;
+import ha.model.definition.MigrationVolumes;
+import ha.model.definition.NodeDefinition;
+import ha.model.history.InstanceState;
+
+/**
+ * Chooses which of two members continues when their replicas or lock managers are disconnected. The
+ * result does not depend on which member asks.
+ */
+record ReplicaTiebreaker(ApiView situation, Definitions definitions) {
+
+  /** If the volume has two primaries because of a migration, the node that runs the VM wins. */
+  boolean keepsVolume(ResourceId volume, NodeName node, NodeName peer) {
+    ResourceId vm = MigrationVolumes.of(definitions).get(volume);
+    if (vm != null) {
+      int order = Integer.compare(vmPresence(vm, node, peer), vmPresence(vm, peer, node));
+      if (order != 0) {
+        return order > 0;
+      }
+    }
+    return wins(node, peer);
+  }
+
+  /**
+   * 2 if the node has reported the VM as running, 1 if the other node has sent it there, else 0.
+   */
+  private int vmPresence(ResourceId vm, NodeName node, NodeName other) {
+    if (state(vm, node).role().filter(Role::isActive).isPresent()) {
+      return 2;
+    }
+    return state(vm, other).isSent() ? 1 : 0;
+  }
+
+  private InstanceState state(ResourceId vm, NodeName node) {
+    return InstanceState.of(
+        situation.reports().getOrDefault(node, NodeReport.EMPTY).history().stream()
+            .filter(result -> result.resource().equals(vm))
+            .toList());
+  }
+
+  /** Compares the nodes by their active resources, then by preference, then by name. */
+  boolean wins(NodeName node, NodeName peer) {
+    int byClaim = Long.compare(priority(node), priority(peer));
+    int byPreference = byClaim != 0 ? byClaim : Integer.compare(preference(node), preference(peer));
+    return byPreference != 0 ? byPreference > 0 : node.compareTo(peer) < 0;
+  }
+
+  /** The number of active resources on a node plus their priorities. */
+  private long priority(NodeName node) {
+    NodeReport report = situation.reports().get(node);
+    Priorities priorities = Priorities.in(definitions);
+    return report == null
+        ? 0
+        : report.history().stream()
+            .map(r -> r.resource().base())
+            .distinct()
+            .filter(base -> InstanceStates.of(report, base).runs())
+            .mapToLong(base -> 1 + priorities.of(new ResourceId(base)))
+            .sum();
+  }
+
+  private int preference(NodeName node) {
+    NodeDefinition definition = definitions.nodes().get(node);
+    return definition == null ? 0 : definition.preference();
+  }
+}

@@ -1,0 +1,108 @@
+package ha.core.api.status;
+
+import ha.api.StatusProblem;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.AgentTrait;
+import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.event.GuestEvents.VmForcedOff;
+import ha.model.event.ResourceEvents;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.DiskOverlay;
+import ha.model.ledger.HistoryEvent;
+import ha.model.ledger.LedgerEntry;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import ha.model.plan.Problem.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reports forced stops and unmerged overlays of VMs. */
+public final class GuestProblems {
+  private static final Duration FORCED_STOP_SHOWN = Duration.ofHours(24);
+
+  private GuestProblems() {}
+
+  /** See {@link DiskOverlay}. */
+  public record VmDiskOutdated(
+      ResourceId resource, NodeName node, String uuid, String disk, String overlay, boolean running)
+      implements ProblemKind {
+    @Override
+    public String text() {
+      return resource
+          + (running ? " cannot restart or fail over: " : " cannot start: ")
+          + new DiskOverlay(node, uuid, disk, overlay).text();
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          running
+              ? Fix.run("virsh", "blockcommit", uuid, overlay, "--active", "--pivot")
+                  .after("when no backup is running, merge the overlay on " + node)
+              : Fix.hactl("start", resource, "--discard-overlay")
+                  .after(
+                      "merge the overlay on "
+                          + node
+                          + " with qemu-img commit, or accept the loss of these writes, then run"));
+    }
+
+    @Override
+    public String subject() {
+      return disk;
+    }
+  }
+
+  static List<StatusProblem> of(Definitions definitions, ClusterRecord record, Instant now) {
+    List<ResourceId> vms =
+        definitions.primitives().stream()
+            .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
+            .map(Primitive::id)
+            .toList();
+    List<StatusProblem> problems = new ArrayList<>();
+    for (ResourceId vm : vms) {
+      for (DiskOverlay one : DiskOverlay.of(record, vm)) {
+        boolean running = !record.outages().nodes(vm).isEmpty();
+        problems.add(
+            StatusProblem.of(
+                running ? Severity.WARNING : Severity.ERROR,
+                Optional.of(vm),
+                Optional.of(one.node()),
+                new VmDiskOutdated(
+                    vm, one.node(), one.uuid(), one.disk(), one.overlay(), running)));
+      }
+    }
+    problems.addAll(forcedStops(vms, record, now));
+    return problems;
+  }
+
+  private static List<StatusProblem> forcedStops(
+      List<ResourceId> vms, ClusterRecord record, Instant now) {
+    Map<ResourceId, StatusProblem> latest = new TreeMap<>();
+    Instant oldest = now.minus(FORCED_STOP_SHOWN);
+    for (HistoryEvent event : record.history()) {
+      if (event.at().isBefore(oldest) || event.resource().filter(vms::contains).isEmpty()) {
+        continue;
+      }
+      ResourceId vm = event.resource().get();
+      if (event.is(VmForcedOff.class) && event.node().isPresent()) {
+        var kind = new VmForcedOff(vm, event.node().get(), event.field("cause"));
+        latest.put(
+            vm,
+            StatusProblem.of(Severity.WARNING, event.resource(), event.node(), kind)
+                .withTimes(Optional.of(event.at()), Optional.empty()));
+      } else if (latest.containsKey(vm)
+          && event.is(ResourceEvents.FailuresCleared.class)
+          && !event.author().equals(LedgerEntry.CLUSTER)) {
+        latest.remove(vm);
+      }
+    }
+    return List.copyOf(latest.values());
+  }
+}

@@ -1,0 +1,128 @@
+package ha.core.api.status;
+
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import java.util.List;
+import java.util.Optional;
+
+/** Problems of resources that the plan does not report. */
+public interface ServiceProblems {
+  /** The leader does not start a planned operation yet, because that would not be safe. */
+  record ActionDeferred(String operation, ResourceId resource, NodeName node, String cause)
+      implements ProblemKind {
+    @Override
+    public String text() {
+      return "%s of %s on %s is deferred: %s".formatted(operation, resource, node, cause);
+    }
+
+    @Override
+    public String next() {
+      return "the operation starts when this reason no longer applies";
+    }
+
+    @Override
+    public String subject() {
+      return operation;
+    }
+  }
+
+  /** A resource runs, but its agent reports it as degraded. */
+  record ResourceDegraded(ResourceId resource, NodeName node, String agent, String cause)
+      implements ProblemKind {
+    @Override
+    public String text() {
+      return "%s is degraded on %s: %s".formatted(resource, node, cause);
+    }
+
+    @Override
+    public String next() {
+      return "it keeps running";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          agent.equals("drbd")
+              ? Fix.hactl("drbd", "status")
+              : Fix.advice("fix the cause that the agent reports"));
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
+
+  /** A location rule keeps a resource stopped because of the state of a UPS. */
+  record WaitingForPower(ResourceId resource) implements ProblemKind {
+    @Override
+    public String text() {
+      return resource + " is stopped by a UPS rule";
+    }
+
+    @Override
+    public String next() {
+      return "it starts when the UPS is on mains power and has recharged";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("explain", resource));
+    }
+  }
+
+  /** A promotable clone runs without a promoted instance. */
+  record ResourceNotPromoted(ResourceId resource, Optional<String> cause) implements ProblemKind {
+    @Override
+    public String text() {
+      return resource
+          + " is running but not promoted on any node"
+          + cause.map(why -> ": " + why).orElse("");
+    }
+
+    @Override
+    public String next() {
+      return "it is promoted as soon as one of its instances is eligible";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("explain", resource));
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
+
+  /** A running resource could not fail over to a node, because a prerequisite is missing there. */
+  record FailoverNodeUnsuitable(ResourceId resource, NodeName node, String cause)
+      implements ProblemKind {
+    @Override
+    public String text() {
+      return resource + " cannot run on " + node + ": " + cause;
+    }
+
+    @Override
+    public String next() {
+      return "the cluster prefers other nodes for this resource; "
+          + node
+          + " checks again every 30 s";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.advice("fix this on " + node),
+          Fix.advice("add 'avoids: {%s: never}' to the resource".formatted(node)));
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package ha.core.api.view;
+
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import java.util.List;
+
+/** The states of one of two nodes after {@code takeover-window} has ended. */
+public interface TakeoverProblems {
+  /** The ways to start the volumes of a peer that may have written alone. */
+  static List<Fix> afterExpiry(NodeName peer, Fix takeover) {
+    return List.of(
+        Fix.advice("start " + peer + " or repair the network; no data is lost"), takeover);
+  }
+
+  /** This node has resumed its writes, but has no quorum. */
+  record ContinuingAlone(NodeName peer, List<ResourceId> volumes, String cause)
+      implements ProblemKind {
+    @Override
+    public String text() {
+      return "this node writes to %s without %s, so new data has only one copy; %s"
+          .formatted(Phrases.list(volumes), peer, cause);
+    }
+
+    @Override
+    public String next() {
+      return "the VMs on these volumes are kept running, but nothing else is started until %s rejoins or is confirmed off"
+          .formatted(peer);
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
+
+  /** The peer was not confirmed off in time, and may have newer data. */
+  record TakeoverExpired(NodeName peer, String loss) implements ProblemKind {
+    @Override
+    public String text() {
+      return peer + " was not confirmed off within the takeover window: " + loss;
+    }
+
+    @Override
+    public String next() {
+      return "this node no longer fences " + peer + ", and waits for it to rejoin";
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
+}

@@ -1,0 +1,275 @@
+package ha.core.api.whatif;
+
+import ha.api.FailoverReadiness;
+import ha.api.FailoverReadiness.PredictedLoss;
+import ha.api.FailoverReadiness.Survival;
+import ha.api.WhatIfAnswer.Fate;
+import ha.api.WhatIfAnswer.ResourceFate;
+import ha.core.api.view.ApiView;
+import ha.core.api.view.CurrentState;
+import ha.core.api.view.ForbiddenNodes;
+import ha.core.api.view.PlanSummaries;
+import ha.core.controller.plan.Decider;
+import ha.core.controller.plan.PlanInputs;
+import ha.core.controller.state.IndexedDefinitions;
+import ha.core.controller.state.NodeReport;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.Score;
+import ha.model.definition.AgentTrait;
+import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterUplinks;
+import ha.model.ledger.LedgerEntry;
+import ha.model.outage.Outage;
+import ha.model.plan.Placement;
+import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.Problem;
+import ha.model.plan.Reason;
+import ha.model.snapshot.Snapshot;
+import ha.model.vm.HostReport;
+import ha.model.vm.VmOperation;
+import ha.policy.whatif.LookAhead;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Predicts whether the services would survive the loss of each node. It makes one plan per node, so
+ * it must not run on the core thread. No decision of the cluster depends on the result.
+ */
+public final class FailoverCheck {
+  /** The limit for nodes times resources. Planning takes about a second at this size. */
+  private static final int MAX_SIZE = 20_000;
+
+  private final ApiView view;
+  private final Definitions definitions;
+  private final PlanInputs inputs;
+  private final Decider decider;
+  private final Plan withoutLoss;
+  private final ForbiddenNodes forbidden;
+  private final IndexedDefinitions indexed;
+  private final ClusterUplinks uplinks;
+
+  private FailoverCheck(ApiView view, Definitions definitions, PlanInputs inputs, Decider decider) {
+    this.view = view;
+    this.definitions = definitions;
+    this.inputs = inputs;
+    this.decider = decider.withoutWitnesses();
+    this.withoutLoss = inputs.decide(this.decider);
+    this.forbidden = new ForbiddenNodes(definitions, withoutLoss);
+    this.indexed = new IndexedDefinitions(definitions);
+    this.uplinks = ClusterUplinks.of(view.record());
+  }
+
+  /** Empty on a follower, in a one-node cluster and in a very large cluster. */
+  public static Optional<FailoverReadiness> now(ApiView view, Decider decider) {
+    return view.definitions()
+        .filter(definitions -> view.leading().isPresent() && isWorthChecking(definitions))
+        .map(definitions ->
+            new FailoverCheck(view, definitions, view.planInputs(definitions), decider)
+                .readiness());
+  }
+
+  /** A migration often follows a fault that the latest check has not seen yet (safety rule S17). */
+  public static FailoverReadiness during(List<VmOperation> operations, FailoverReadiness latest) {
+    return operations.stream()
+        .filter(operation -> operation instanceof VmOperation.VmMigration m && m.holdsLock())
+        .findFirst()
+        .filter(_ -> latest.verdict() == Survival.READY)
+        .map(running -> latest.limitedBy(Survival.UNKNOWN, running.resource() + " is migrating"))
+        .orElse(latest);
+  }
+
+  /** The node failures that the services survive now, but would not survive after a change. */
+  public static List<String> warnings(
+      List<LedgerEntry> entries, Definitions next, ApiView view, Decider decider) {
+    FailoverReadiness before = now(view, decider).filter(_ -> isWorthChecking(next)).orElse(null);
+    if (before == null) {
+      return List.of();
+    }
+    PlanInputs changed = PlanSummaries.inputsAfter(entries, next, view);
+    Snapshot settled =
+        new LookAhead(changed.definitions(), view.at(), decider::forecast)
+            .after(changed.snapshot(), changed.decide(decider));
+    Set<ResourceId> known =
+        before.losses().stream()
+            .filter(FailoverCheck::isAtRisk)
+            .flatMap(loss -> loss.affected().stream())
+            .collect(Collectors.toSet());
+    return new FailoverCheck(
+            view, next, new PlanInputs(changed.definitions(), settled, view.at()), decider)
+        .readiness().losses().stream()
+            .filter(loss -> isAtRisk(loss) && !known.containsAll(loss.affected()))
+            .map(loss -> "after this change, " + loss.text())
+            .toList();
+  }
+
+  private static boolean isAtRisk(PredictedLoss loss) {
+    return loss.verdict() == Survival.AT_RISK;
+  }
+
+  private static boolean isWorthChecking(Definitions definitions) {
+    int nodes = definitions.withoutWitnesses().nodes().size();
+    return nodes > 1 && (long) nodes * definitions.primitives().size() <= MAX_SIZE;
+  }
+
+  private FailoverReadiness readiness() {
+    Set<NodeName> nodes = definitions.withoutWitnesses().nodes().keySet();
+    FailoverReadiness predicted =
+        FailoverReadiness.of(
+            view.reports().keySet().stream().filter(nodes::contains).map(this::lossOf).toList());
+    if (predicted.verdict() != Survival.READY) {
+      return predicted;
+    }
+    // A service that is already down survives no failure, but no prediction reports it as lost.
+    List<NodeName> unavailable = nodes.stream().filter(node -> !isAvailable(node)).toList();
+    if (nodes.size() - unavailable.size() < 2) {
+      return predicted.limitedBy(
+          Survival.AT_RISK,
+          "there is no spare node (offline or on standby: " + Phrases.list(unavailable) + ")");
+    }
+    for (Outage outage : CurrentState.openOutages(view)) {
+      if (outage.unreachable()) {
+        return predicted.limitedBy(
+            Survival.AT_RISK, outage.service() + " is unreachable: " + outage.why());
+      }
+    }
+    Set<ResourceId> running = placed(withoutLoss, Role::isActive, _ -> true);
+    List<ResourceId> down =
+        Stream.concat(
+                CurrentState.openOutages(view).stream()
+                    .filter(outage -> !outage.cause().isPlanned())
+                    .map(Outage::service),
+                withoutLoss.problems().stream()
+                    .filter(problem -> problem.severity() == Problem.Severity.ERROR)
+                    .flatMap(problem -> problem.resource().stream()))
+            .map(id -> new ResourceId(id.base()))
+            .filter(id -> indexed.primitive(id).isPresent() && !running.contains(id))
+            .distinct()
+            .toList();
+    return down.isEmpty()
+        ? predicted
+        : predicted.limitedBy(Survival.UNKNOWN, Phrases.few(down, 3, ", ") + " cannot run now");
+  }
+
+  private boolean isAvailable(NodeName node) {
+    return view.reports().containsKey(node) && view.record().override("standby/" + node).isEmpty();
+  }
+
+  private PredictedLoss lossOf(NodeName node) {
+    WhatIfHandler loss =
+        WhatIfHandler.predict(
+            List.of(node), view, definitions, MemoryCapacity.enforced(inputs), decider);
+    Set<ResourceId> running = placed(withoutLoss, Role::isActive, _ -> true);
+    Set<ResourceId> lostRoles = placed(withoutLoss, Role.PROMOTED::equals, node::equals);
+    lostRoles.removeAll(
+        placed(
+            loss.plan(), Role.PROMOTED::equals, other -> loss.recovers() && !other.equals(node)));
+    Map<ResourceId, String> down = new LinkedHashMap<>();
+    Map<ResourceId, String> unknown = new LinkedHashMap<>();
+    List<ResourceId> expendable = new ArrayList<>();
+    for (ResourceFate fate : loss.fates()) {
+      Optional<String> cause =
+          fate.outcome() == Fate.DOWN
+              ? Optional.of(cause(fate, loss))
+              : lostRoles.contains(fate.name())
+                  ? Optional.of(loss.recovers() ? noReplica(fate.name()) : fate.why())
+                  : missingUplink(fate, node);
+      if (cause.isPresent() && running.contains(fate.name())) {
+        if (isExpendable(fate.name(), node)) {
+          expendable.add(fate.name());
+        } else {
+          down.put(fate.name(), cause.get());
+        }
+      } else if (fate.outcome() == Fate.MOVES) {
+        unchecked(fate).ifPresent(why -> unknown.put(fate.name(), why));
+      }
+    }
+    Map<ResourceId, String> worst = down.isEmpty() ? unknown : down;
+    Survival verdict =
+        down.isEmpty() ? unknown.isEmpty() ? Survival.READY : Survival.UNKNOWN : Survival.AT_RISK;
+    return new PredictedLoss(
+        node,
+        verdict,
+        List.copyOf(worst.keySet()),
+        expendable,
+        worst.values().stream().findFirst().orElse(""));
+  }
+
+  private static Set<ResourceId> placed(Plan plan, Predicate<Role> role, Predicate<NodeName> node) {
+    return plan.placement().stream()
+        .filter(
+            placement -> role.test(placement.role()) && placement.node().filter(node).isPresent())
+        .map(Placement::base)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The reason against a surviving node. The scheduler's summary is only that no node is left. */
+  private String cause(ResourceFate fate, WhatIfHandler loss) {
+    return loss.plan().decisions().stream()
+        .filter(decision -> loss.recovers() && decision.base().equals(fate.name()))
+        .filter(decision -> loss.failure(decision).isEmpty())
+        .flatMap(decision -> decision.nodes().stream())
+        .filter(verdict -> !fate.from().contains(verdict.node()))
+        .flatMap(verdict -> verdict.contributions().stream())
+        .filter(reason -> reason.score().equals(Optional.of(Score.MINUS_INFINITY)))
+        .map(Reason::text)
+        .findFirst()
+        .orElse(fate.why());
+  }
+
+  /** A VM that restarts without its network is still down for its users. */
+  private Optional<String> missingUplink(ResourceFate fate, NodeName lost) {
+    return fate.to().stream()
+        .filter(_ -> fate.outcome() == Fate.MOVES)
+        .flatMap(target -> uplinks.lossByMove(fate.name(), lost, target).stream())
+        .findFirst();
+  }
+
+  private static String noReplica(ResourceId resource) {
+    return "no other instance of " + resource + " is ready to be promoted";
+  }
+
+  private boolean isExpendable(ResourceId resource, NodeName lost) {
+    return indexed.priorities().of(resource) < 0
+        || definitions.withoutWitnesses().nodes().keySet().stream()
+            .allMatch(node -> node.equals(lost) || forbidden.contain(resource, node));
+  }
+
+  private Optional<String> unchecked(ResourceFate fate) {
+    return indexed
+        .primitive(fate.name())
+        .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
+        .flatMap(vm ->
+            MemoryCapacity.whyUnknown(vm, fate.to(), definitions, view)
+                .or(() ->
+                    fate.to().stream()
+                        .filter(node -> isChecking(node, vm.id()))
+                        .findFirst()
+                        .map(node -> node + " has not checked its VMs yet")));
+  }
+
+  private boolean isChecking(NodeName node, ResourceId vm) {
+    return Optional.ofNullable(view.record().attributes().get(node))
+            .filter(all -> all.containsKey(HostReport.UNCHECKED))
+            .isPresent()
+        || view.reports().getOrDefault(node, NodeReport.EMPTY).inFlight().stream()
+            .anyMatch(running -> running.action().key().probes() && running.resource().equals(vm))
+        || withoutLoss.actions().stream()
+            .anyMatch(action ->
+                action instanceof PlannedAction.Operation probe
+                    && probe.key().probes()
+                    && probe.base().equals(vm)
+                    && probe.node().equals(node));
+  }
+}

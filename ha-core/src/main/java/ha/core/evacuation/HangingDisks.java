@@ -1,0 +1,156 @@
+package ha.core.evacuation;
+
+import ha.api.NodeAttributes;
+import ha.api.Replica;
+import ha.core.api.replica.CurrentReplicas;
+import ha.core.api.replica.PeerFencing;
+import ha.core.api.status.EvacuationStatus;
+import ha.core.api.view.ApiView;
+import ha.core.api.view.PlanSummaries;
+import ha.core.api.view.ReplicaReports;
+import ha.core.controller.plan.Decider;
+import ha.membership.ledger.Electorate;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.AgentTrait;
+import ha.model.definition.Definitions;
+import ha.model.definition.MigrationVolumes;
+import ha.model.definition.PairTopology;
+import ha.model.definition.ResourceDefinition;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.message.Described;
+import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.vm.MigrationProgress;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Decides whether a server may be fenced because the disk of a promoted volume hangs there. */
+public record HangingDisks(ApiView view, Definitions definitions) {
+  /** A second reboot would not repair the disk, and could move the VMs back and forth. */
+  private static final Duration COOLDOWN = Duration.ofDays(1);
+
+  /** The cluster has requested the fence. */
+  public record HangingDiskFenced(NodeName node) implements Described {
+    @Override
+    public String text() {
+      return "a disk of " + node + " hangs, so the server is fenced";
+    }
+  }
+
+  public static boolean areReportedIn(ClusterRecord record) {
+    return !nodesIn(Replica.all(new NodeAttributes(record.attributes()))).isEmpty();
+  }
+
+  private static List<NodeName> nodesIn(Map<String, List<Replica>> replicas) {
+    return replicas.values().stream()
+        .flatMap(List::stream)
+        .filter(side -> side.isPrimary() && side.hasHangingDisk())
+        .map(Replica::node)
+        .distinct()
+        .toList();
+  }
+
+  /** The servers with a current report of such a disk. */
+  List<NodeName> nodes() {
+    return nodesIn(new ReplicaReports(view).all()).stream()
+        .filter(node -> view.record().override(view.fence(node, FenceMode.REBOOT).key()).isEmpty())
+        .toList();
+  }
+
+  /** A value that changes while the node's migrations advance. */
+  List<?> migrationProgress(NodeName node) {
+    return List.of(
+        view.record().operations(),
+        view
+            .record()
+            .attributes()
+            .getOrDefault(node, Collections.emptySortedMap())
+            .entrySet()
+            .stream()
+            .filter(attribute -> MigrationProgress.isAttribute(attribute.getKey()))
+            .map(Map.Entry::getValue)
+            .toList());
+  }
+
+  boolean isFrozen(ResourceId vm, NodeName node) {
+    return MigrationVolumes.users(definitions).entrySet().stream()
+        .filter(users -> users.getValue().contains(vm))
+        .flatMap(users -> Replica.of(view.record().attributes(), users.getKey(), node).stream())
+        .anyMatch(Replica::isFrozen);
+  }
+
+  /** Why a fence would not help, or could lose data. */
+  Optional<String> objection(NodeName node, Decider decider) {
+    if (view.isHandsOff(node, definitions)) {
+      return Optional.of("maintenance mode is on");
+    }
+    if (view.record().history().stream()
+        .anyMatch(event ->
+            event.is(HangingDiskFenced.class)
+                && event.node().equals(Optional.of(node))
+                && event.at().plus(COOLDOWN).isAfter(view.at()))) {
+      return Optional.of("it was already fenced for a hanging disk in the last 24 hours");
+    }
+    Set<NodeName> others = new TreeSet<>(view.reports().keySet());
+    others.remove(node);
+    Electorate voters = Electorate.of(definitions);
+    if (!(PairTopology.canSuspendTieBreaker(definitions) ? voters.withoutWitnessVote() : voters)
+        .hasQuorum(others, _ -> definitions.cluster().lastMan())) {
+      return Optional.of("the other nodes have no quorum without it");
+    }
+    return new PeerFencing(view.definitions(), view.record(), view.at())
+        .refusal()
+        .or(() -> missingReplica(node))
+        .or(() -> stranded(node, decider));
+  }
+
+  private Optional<String> missingReplica(NodeName node) {
+    Set<NodeName> unsuitable = new TreeSet<>(Set.of(node));
+    Replica.all(new NodeAttributes(view.record().attributes())).values().stream()
+        .flatMap(List::stream)
+        .filter(Replica::hasHangingDisk)
+        .forEach(side -> unsuitable.add(side.node()));
+    return new CurrentReplicas(view)
+        .lastReported().volumes().stream()
+            .filter(
+                volume -> volume.nodes().contains(node) && unsuitable.containsAll(volume.current()))
+            .findFirst()
+            .map(volume ->
+                "no server with working disks has an up-to-date replica of " + volume.resource());
+  }
+
+  private Optional<String> stranded(NodeName node, Decider decider) {
+    Plan plan = PlanSummaries.planAfter(fence(node, List.of()), definitions, view, decider);
+    return definitions.primitives().stream()
+        .filter(vm -> vm.agent().has(AgentTrait.VIRTUAL_MACHINE))
+        .map(ResourceDefinition.Primitive::id)
+        .filter(vm ->
+            plan.decisions().stream()
+                .anyMatch(d ->
+                    d.resource().equals(vm)
+                        && d.activeOn().contains(node)
+                        && (d.blocked() || d.to().filter(to -> !to.equals(node)).isEmpty())))
+        .findFirst()
+        .map(vm -> vm + " could not start on another server");
+  }
+
+  List<LedgerEntry> fence(NodeName node, List<EvacuationStatus.EvacuationBlocked> left) {
+    String reason =
+        "its disk hangs"
+            + left.stream().limit(3).map(vm -> "; " + vm.text()).collect(Collectors.joining());
+
+    return List.of(
+        LedgerEntry.Noted.of(
+            view.at(), new HangingDiskFenced(node), Optional.empty(), Optional.of(node)),
+        new LedgerEntry.OverrideSet(
+            view.at(), view.fence(node, FenceMode.REBOOT), LedgerEntry.CLUSTER, reason));
+  }
+}

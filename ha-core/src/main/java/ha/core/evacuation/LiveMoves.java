@@ -1,0 +1,161 @@
+package ha.core.evacuation;
+
+import ha.agents.guest.ConfiguredVm;
+import ha.api.FailoverReadiness;
+import ha.api.PlanSummary;
+import ha.api.Refusal;
+import ha.api.VolumeError;
+import ha.core.api.view.ApiView;
+import ha.core.api.view.PlanSummaries;
+import ha.core.api.whatif.FailoverCheck;
+import ha.core.controller.plan.Decider;
+import ha.core.controller.plan.PlanInputs;
+import ha.jobs.MovePlanner;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.definition.MigrationVolumes;
+import ha.model.ledger.ClusterUplinks;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.message.Fix;
+import ha.model.plan.Decision;
+import ha.model.plan.Plan;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Checks the migrations of a job with the leader's scheduler. */
+public record LiveMoves(ApiView view, Definitions definitions, Decider decider)
+    implements MovePlanner {
+  @Override
+  public void requireSpare(NodeName node) throws Refusal {
+    Optional<FailoverReadiness.PredictedLoss> risk =
+        FailoverCheck.now(view, decider).stream()
+            .flatMap(all -> all.losses().stream())
+            .filter(loss ->
+                loss.node().equals(node) && loss.verdict() == FailoverReadiness.Survival.AT_RISK)
+            .findFirst();
+    if (risk.isPresent()) {
+      throw MovePlanner.notRedundant(risk.get().text());
+    }
+  }
+
+  @Override
+  public NodeDeparture departure(NodeName node) throws Refusal {
+    requireSpare(node);
+    Plan plan =
+        inputs(List.of(new OperatorOverride.Standby(node, Optional.empty()))).decide(decider);
+    Map<ResourceId, NodeName> targets = new TreeMap<>();
+    for (Decision decision : plan.decisions()) {
+      if (decision.kind() == Decision.Kind.MIGRATE
+          && decision.from().equals(Optional.of(node))
+          && isVm(decision.base())) {
+        targets.put(decision.base(), decision.to().orElseThrow());
+      }
+    }
+    List<ResourceId> interrupted =
+        PlanSummaries.of(plan, view).downtime().stream()
+            .map(PlanSummary.Downtime::resource)
+            .toList();
+    for (ConfiguredVm vm : ConfiguredVm.all(definitions)) {
+      if (interrupted.contains(vm.name())
+          || (check(vm.name()).runsOn(node) && !targets.containsKey(vm.name()))) {
+        throw new Refusal(
+            VolumeError.CLUSTER_NOT_REDUNDANT,
+            "%s cannot keep running while %s is down".formatted(vm.name(), node),
+            Fix.hactl("explain", vm.name()).after("to see why it cannot migrate live, run"),
+            Fix.hactl("stop", vm.name()).after("to accept its downtime, first run"));
+      }
+    }
+    // The VMs keep the other replica of their own volumes.
+    Set<ResourceId> disks = MigrationVolumes.of(definitions).keySet();
+    return new NodeDeparture(
+        targets,
+        interrupted.stream().filter(id -> !disks.contains(new ResourceId(id.base()))).toList());
+  }
+
+  @Override
+  public Map<ResourceId, NodeName> checked(Map<ResourceId, NodeName> targets) throws Refusal {
+    Map<ResourceId, NodeName> all = new TreeMap<>(targets);
+    PlanInputs inputs =
+        inputs(
+            targets.entrySet().stream()
+                .<OperatorOverride>map(vm -> move(vm.getKey(), vm.getValue()))
+                .toList());
+    Plan plan = inputs.decide(decider);
+    for (Decision decision : plan.decisions()) {
+      if (isVm(decision.base())
+          && decision.kind() != Decision.Kind.STAY
+          && !decision.activeOn().isEmpty()) {
+        all.putIfAbsent(decision.base(), decision.activeOn().getFirst());
+      }
+    }
+    if (all.size() > targets.size()) {
+      return checked(all);
+    }
+    for (Decision decision : plan.decisions()) {
+      NodeName target = targets.get(decision.base());
+      Optional<String> objection =
+          target == null ? Optional.empty() : objection(decision, target, plan, inputs);
+      if (objection.isPresent()) {
+        throw MovePlanner.notRedundant(
+            "%s cannot migrate live to %s: %s".formatted(decision.base(), target, objection.get()));
+      }
+    }
+    return all;
+  }
+
+  private Optional<String> objection(
+      Decision decision, NodeName target, Plan plan, PlanInputs inputs) {
+    ResourceId vm = decision.base();
+    if (decision.kind() == Decision.Kind.STAY && decision.activeOn().equals(List.of(target))) {
+      return Optional.empty();
+    }
+    MigrationCheck check = check(vm);
+    if (decision.kind() != Decision.Kind.MIGRATE
+        || decision.blocked()
+        || !decision.to().equals(Optional.of(target))) {
+      return Optional.of(check.whyItStays(plan, target));
+    }
+    NodeName source = decision.from().orElseThrow();
+    return check
+        .mayRestart()
+        .or(() ->
+            view.record()
+                .override(OperatorOverride.Move.key(vm))
+                .filter(fact ->
+                    fact.override() instanceof OperatorOverride.Move old
+                        && old.evacuates()
+                        && old.from().equals(Optional.of(target)))
+                .map(fact -> "it was evacuated from there (" + fact.reason() + ")"))
+        .or(() -> ClusterUplinks.of(view.record()).lossByMove(vm, source, target))
+        .or(() -> check.deadLink(source, target))
+        .or(() -> check.failingStart(inputs));
+  }
+
+  private static OperatorOverride move(ResourceId vm, NodeName target) {
+    return new OperatorOverride.Move(vm, Optional.empty(), Optional.of(target), Optional.empty());
+  }
+
+  private PlanInputs inputs(List<OperatorOverride> overrides) {
+    return PlanSummaries.inputsAfter(
+        overrides.stream()
+            .<LedgerEntry>map(
+                one -> new LedgerEntry.OverrideSet(view.at(), one, LedgerEntry.CLUSTER, ""))
+            .toList(),
+        definitions,
+        view);
+  }
+
+  private boolean isVm(ResourceId name) {
+    return ConfiguredVm.named(definitions, name).isPresent();
+  }
+
+  private MigrationCheck check(ResourceId vm) {
+    return new MigrationCheck(
+        view, definitions, decider, ConfiguredVm.named(definitions, vm).orElseThrow().resource());
+  }
+}

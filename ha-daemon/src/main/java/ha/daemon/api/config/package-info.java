@@ -1,5 +1,0 @@
-/** Checks a new configuration against the running cluster, and applies it. */
-@NullMarked
-package ha.daemon.api.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Decides when VMs leave a node with failing hardware. Pure, but too slow for the core thread. */
-@NullMarked
-package ha.daemon.api.evacuation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Handles the requests of DRBD and of lock managers to fence a peer or mark its replica as
- * outdated.
- */
-@NullMarked
-package ha.daemon.api.replica;
-
-import org.jspecify.annotations.NullMarked;

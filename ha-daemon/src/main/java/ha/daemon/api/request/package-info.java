@@ -1,5 +1,0 @@
-/** Checks an operator's request, such as standby or fence, and turns it into log entries. */
-@NullMarked
-package ha.daemon.api.request;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Builds the cluster status, its problems and the values of the metrics. */
-@NullMarked
-package ha.daemon.api.status;
-
-import org.jspecify.annotations.NullMarked;

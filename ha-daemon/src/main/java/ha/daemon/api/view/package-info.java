@@ -1,5 +1,0 @@
-/** The immutable view of the cluster from which API requests are answered. */
-@NullMarked
-package ha.daemon.api.view;
-
-import org.jspecify.annotations.NullMarked;

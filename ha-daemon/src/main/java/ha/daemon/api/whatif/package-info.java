@@ -1,5 +1,0 @@
-/** Predicts the result of losing nodes, for the what-if request and for the failover check. */
-@NullMarked
-package ha.daemon.api.whatif;
-
-import org.jspecify.annotations.NullMarked;

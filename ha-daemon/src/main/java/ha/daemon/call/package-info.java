@@ -1,8 +1,0 @@
-/**
- * Value types for an API request inside the daemon: the request, the result of evaluating it, the
- * resulting effects and the reply.
- */
-@NullMarked
-package ha.daemon.call;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The part of the controller that runs only on the leader. It requests plans, executes them and
- * fences nodes.
- */
-@NullMarked
-package ha.daemon.controller.leader;
-
-import org.jspecify.annotations.NullMarked;

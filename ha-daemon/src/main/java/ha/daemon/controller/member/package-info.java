@@ -1,8 +1,0 @@
-/**
- * The part of the controller that runs on every node. It executes the commands of the leader and
- * reports the results.
- */
-@NullMarked
-package ha.daemon.controller.member;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Builds the input of the policy engine, and tracks the actions of a plan while it is executed. */
-@NullMarked
-package ha.daemon.controller.plan;
-
-import org.jspecify.annotations.NullMarked;

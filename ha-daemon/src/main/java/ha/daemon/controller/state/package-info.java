@@ -1,8 +1,0 @@
-/**
- * The controller's state for nodes, resources and failures. The leader and the members share these
- * types.
- */
-@NullMarked
-package ha.daemon.controller.state;
-
-import org.jspecify.annotations.NullMarked;
