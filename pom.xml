@@ -18,6 +18,7 @@
   <!-- Built beside each other, a few more than there are processors (.mvn/maven.config): their tests wait much. -->
   <modules>
     <module>ha-picocli</module>
+    <module>ha-testing</module>
     <module>ha-model</module>
     <module>ha-posix</module>
     <module>ha-host</module>
@@ -115,6 +116,7 @@
       <dependency><groupId>ha</groupId><artifactId>ha-manual</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-picocli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-simulation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ha</groupId><artifactId>ha-testing</artifactId><version>${project.version}</version><scope>test</scope></dependency>
 
       <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId><version>${jgroups.version}</version></dependency>
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>

@@ -12,6 +12,7 @@
 
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -21,6 +21,7 @@
     <dependency><groupId>ha</groupId><artifactId>ha-policy-engine</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-pacemaker</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-picocli</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 
 </project>

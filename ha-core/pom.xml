@@ -27,5 +27,6 @@
     <dependency><groupId>ha</groupId><artifactId>ha-vm</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-backup</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

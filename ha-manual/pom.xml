@@ -25,5 +25,6 @@
     <dependency><groupId>ha</groupId><artifactId>ha-cli</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-demo</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-picocli</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

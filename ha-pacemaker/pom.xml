@@ -12,5 +12,6 @@
 
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-policy-engine</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -13,5 +13,6 @@
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>
     <dependency><groupId>org.quartz-scheduler</groupId><artifactId>quartz</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

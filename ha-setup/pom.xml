@@ -18,5 +18,6 @@
     <dependency><groupId>ha</groupId><artifactId>ha-membership</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-fencing</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.ResourceId;
 import ha.model.Role;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -27,7 +28,7 @@ class RequestFieldsTest {
   @Test
   void everyNewFieldOfAnExistingRequestNamesItsRelease() throws IOException {
     Endpoints.ALL.forEach(endpoint -> collect(endpoint.request()));
-    if (Boolean.getBoolean("rewrite")) {
+    if (GoldenFiles.isRewriting()) {
       Map<String, String> all = new TreeMap<>(lines);
       Files.readAllLines(ORIGINAL).forEach(line -> all.put(line.split(" ", -1)[0], line));
       Files.write(ORIGINAL, all.values());

@@ -14,6 +14,7 @@ import ha.model.plan.Answer.Assessment;
 import ha.model.plan.Answer.Place;
 import ha.model.plan.Answer.Verdict;
 import ha.model.snapshot.Snapshot;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ class ExplainTest {
     String answer = run.out().replace(folder + "/", "");
 
     assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.OK);
-    if (Boolean.getBoolean("rewrite")) {
+    if (GoldenFiles.isRewriting()) {
       puzzle.rewrite(answer);
     } else {
       assertThat(answer).isEqualTo(puzzle.answer());

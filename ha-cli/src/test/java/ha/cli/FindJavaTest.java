@@ -1,9 +1,9 @@
 package ha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.model.system.FileOwner;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ class FindJavaTest {
 
   @BeforeEach
   void requireRoot() throws IOException {
-    assumeTrue(FileOwner.processUser() == 0, "needs root");
+    Needs.that(FileOwner.processUser() == 0, "needs root");
   }
 
   private String searchAfter(String change) throws IOException {

@@ -1,9 +1,7 @@
 package ha.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import ha.testing.GoldenFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Compares text with golden files. {@code -Drewrite=true} regenerates them. */
@@ -14,10 +12,6 @@ final class Golden {
 
   static void check(String name, String text) throws IOException {
     Path file = DIRECTORY.resolve(name + ".txt");
-    if (Boolean.getBoolean("rewrite")) {
-      Files.createDirectories(DIRECTORY);
-      Files.writeString(file, text);
-    }
-    assertThat(text).isEqualTo(Files.readString(file));
+    GoldenFiles.check(file, text);
   }
 }

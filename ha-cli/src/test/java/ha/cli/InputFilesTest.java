@@ -1,8 +1,8 @@
 package ha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class InputFilesTest {
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("log").toFile())
             .start();
-    assumeTrue(packing.waitFor() == 0, "needs " + program);
+    Needs.that(packing.waitFor() == 0, "needs " + program);
     return file + "." + ending;
   }
 
@@ -120,7 +120,7 @@ class InputFilesTest {
     Path archive = directory.resolve("report.tar.gz");
     List<String> command =
         List.of("tar", "-C", directory.toString(), "-czf", archive.toString(), "cib.xml");
-    assumeTrue(new ProcessBuilder(command).start().waitFor() == 0, "needs tar");
+    Needs.that(new ProcessBuilder(command).start().waitFor() == 0, "needs tar");
 
     assertThat(run("import", "pacemaker", archive.toString()).err())
         .contains("this is an archive", "tar -xf " + archive);

@@ -1,9 +1,7 @@
 package ha.core;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import ha.testing.GoldenFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -50,11 +48,6 @@ class MessagesTest {
     messages(topic)
         .forEach((message, details) -> text.append(message).append('\n').append(details));
     Path file = FOLDER.resolve(topic.name().toLowerCase(Locale.ROOT) + ".txt");
-    if (Boolean.getBoolean("rewrite")) {
-      Files.createDirectories(FOLDER);
-      Files.writeString(file, text);
-    }
-
-    assertThat(text.toString()).isEqualTo(Files.readString(file));
+    GoldenFiles.check(file, text);
   }
 }

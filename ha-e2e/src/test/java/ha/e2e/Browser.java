@@ -2,6 +2,7 @@ package ha.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.testing.Needs;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

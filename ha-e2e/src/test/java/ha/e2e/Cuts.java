@@ -2,6 +2,7 @@ package ha.e2e;
 
 import ha.e2e.history.Happening;
 import ha.e2e.history.Happening.Kind;
+import ha.testing.Needs;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package ha.e2e;
 import static ha.e2e.TestCluster.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.testing.Needs;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package ha.e2e;
 
+import ha.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

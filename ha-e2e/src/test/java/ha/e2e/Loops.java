@@ -1,5 +1,7 @@
 package ha.e2e;
 
+import ha.testing.Needs;
+
 /** Loop devices. */
 final class Loops {
   private Loops() {}

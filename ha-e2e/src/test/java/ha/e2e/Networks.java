@@ -9,6 +9,7 @@ import ha.api.OrderRequest;
 import ha.api.Queries;
 import ha.api.Reply;
 import ha.membership.links.KeyFile;
+import ha.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -9,6 +9,7 @@ import ha.api.OrderRequest;
 import ha.api.RequestLimits;
 import ha.core.api.Routes;
 import ha.model.json.Json;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ class OpenApiTest {
     String described = ApiDescriptions.addedTo(GENERATED);
     assertThat(OpenApiValidator.documentErrors(described)).isEmpty();
     assertThat(described).contains("the used share of all CPUs");
-    if (Boolean.getBoolean("rewrite")) {
+    if (GoldenFiles.isRewriting()) {
       Files.writeString(FILE, described);
     }
     assertThat(Files.readString(FILE).equals(described))

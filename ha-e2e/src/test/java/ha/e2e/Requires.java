@@ -1,5 +1,6 @@
 package ha.e2e;
 
+import ha.testing.Needs;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

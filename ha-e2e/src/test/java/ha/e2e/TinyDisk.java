@@ -1,5 +1,6 @@
 package ha.e2e;
 
+import ha.testing.Needs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

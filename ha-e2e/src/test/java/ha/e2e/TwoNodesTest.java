@@ -20,6 +20,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.snapshot.Standing;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

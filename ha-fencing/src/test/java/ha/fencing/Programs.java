@@ -1,8 +1,6 @@
 package ha.fencing;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,10 +18,7 @@ public final class Programs {
   public static void need(String program, String debianPackage) {
     boolean found = find(program).isPresent();
     String why = program + " is not installed (Debian package " + debianPackage + ")";
-    if ("true".equals(System.getenv("CI"))) {
-      assertThat(found).as(why).isTrue();
-    }
-    assumeTrue(found, why);
+    Needs.that(found, why);
   }
 
   /** Also searches the sbin directories, which are not in every user's PATH. */

@@ -1,10 +1,8 @@
 package ha.manual;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import ha.cli.Hactl;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -30,10 +28,7 @@ final class CliReferenceTest {
         .exitCodeList()
         .forEach((code, meaning) -> page.append("| " + code + " | " + meaning + " |\n"));
     commands(root).forEach(command -> page.append(section(command)));
-    if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(PAGE, page);
-    }
-    assertThat(Files.readString(PAGE)).isEqualTo(page.toString());
+    GoldenFiles.check(PAGE, page);
   }
 
   private static Stream<CommandSpec> commands(CommandSpec parent) {

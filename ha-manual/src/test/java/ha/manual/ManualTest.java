@@ -1,10 +1,10 @@
 package ha.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.cli.Hactl;
 import ha.model.yaml.YamlReader;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ class ManualTest {
   void formattersReportNoWarnings(String reader) throws Exception {
     List<String> command = List.of(reader.split(" "));
     boolean installed = Files.isExecutable(Path.of("/usr/bin", command.getFirst()));
-    assumeTrue(installed || "true".equals(System.getenv("CI")), command.getFirst() + " is missing");
+    Needs.that(installed, command.getFirst() + " is missing");
     Path file = directory.resolve("page");
 
     for (Map.Entry<String, Roff> page : pages().toList()) {

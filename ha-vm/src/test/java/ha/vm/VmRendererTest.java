@@ -14,7 +14,7 @@ import ha.model.json.Json;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.yaml.syntax.YamlEmitter;
-import java.nio.file.Files;
+import ha.testing.GoldenFiles;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,10 +30,7 @@ final class VmRendererTest {
   void matchesTheGoldenFile(String name) throws Exception {
     VmRecord vm = SampleVms.create(SampleVms.file("golden/" + name + ".yaml"));
     Path golden = SampleVms.RESOURCES.resolve("golden/" + name + ".txt");
-    if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(golden, VmRenderer.render(vm));
-    }
-    assertThat(golden).hasContent(VmRenderer.render(vm));
+    GoldenFiles.check(golden, VmRenderer.render(vm));
     assertThat(Json.read(Json.text(vm), VmRecord.class)).isEqualTo(vm);
     assertThat(SampleVms.spec(YamlEmitter.document(vm.spec().toYaml()))).isEqualTo(vm.spec());
   }

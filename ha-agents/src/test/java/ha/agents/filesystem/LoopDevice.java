@@ -3,10 +3,10 @@ package ha.agents.filesystem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.Calls;
-import ha.agents.Needs;
 import ha.agents.Tools;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.MonoClock;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package ha.agents.hardware;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
@@ -9,6 +8,7 @@ import ha.agents.command.MonoClock;
 import ha.model.MonoTime;
 import ha.model.hardware.SensorReading;
 import ha.posix.ProgramFiles;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,9 +154,7 @@ class HostSensorsTest {
   @Test
   void theRealSmartctlAcceptsTheOptions() throws Exception {
     String program = "/usr/sbin/smartctl";
-    assumeTrue(
-        Files.exists(Path.of(program)) || "true".equals(System.getenv("CI")),
-        "the package smartmontools is not installed");
+    Needs.that(Files.exists(Path.of(program)), "the package smartmontools is not installed");
     install(program);
     assertThat(text(new HostSensors(root).readDisks()))
         .startsWith("sda UNKNOWN Smartctl open device");

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentResult;
 import ha.agents.Calls;
-import ha.agents.Needs;
 import ha.agents.Operation;
 import ha.model.NodeName;
 import ha.model.definition.AgentRef;
 import ha.model.snapshot.Standing;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

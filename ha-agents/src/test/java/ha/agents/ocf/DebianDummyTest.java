@@ -3,7 +3,7 @@ package ha.agents.ocf;
 import ha.agents.AgentContract;
 import ha.agents.Agents;
 import ha.agents.Calls;
-import ha.agents.Needs;
+import ha.testing.Needs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 

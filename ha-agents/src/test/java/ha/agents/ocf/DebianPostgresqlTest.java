@@ -5,9 +5,9 @@ import static ha.agents.ocf.ClusterDouble.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentResult;
-import ha.agents.Needs;
 import ha.agents.Operation;
 import ha.model.snapshot.Standing;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

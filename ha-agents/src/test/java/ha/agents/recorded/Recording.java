@@ -2,6 +2,7 @@ package ha.agents.recorded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,9 +49,6 @@ public record Recording(String place, String output, int code) {
    */
   public static void check(String name, String read) throws IOException {
     Path golden = FOLDER.resolve("read-as-" + name + ".txt");
-    if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(golden, read);
-    }
-    assertThat(read).isEqualTo(Files.readString(golden));
+    GoldenFiles.check(golden, read);
   }
 }

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import ha.agents.AgentResult;
 import ha.agents.Calls;
-import ha.agents.Needs;
 import ha.agents.Operation;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,11 +1,12 @@
 package ha.api.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.api.ApiJson;
 import ha.api.ClusterStatus;
 import ha.api.MetricFacts;
+import ha.testing.GoldenFiles;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ class MetricsTest {
           .start()
           .waitFor();
     } catch (IOException e) {
-      assumeTrue("true".equals(System.getenv("CI")), "promtool is missing");
+      Needs.missing("promtool is missing");
       throw e;
     }
     return Files.readString(out).strip();
@@ -73,11 +74,7 @@ class MetricsTest {
   @Test
   void matchesTheGoldenFile() throws Exception {
     Path golden = ANSWERS.resolve("metrics.txt");
-    if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(golden, text());
-    }
-
-    assertThat(text()).isEqualTo(Files.readString(golden));
+    GoldenFiles.check(golden, text());
   }
 
   @Test

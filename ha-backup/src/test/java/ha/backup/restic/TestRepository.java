@@ -1,7 +1,6 @@
 package ha.backup.restic;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.Tools;
 import ha.agents.command.Command;
@@ -22,6 +21,7 @@ import ha.model.backup.RepositoryAddress;
 import ha.model.backup.StoredBackup;
 import ha.model.key.Keys;
 import ha.model.system.PrivateFiles;
+import ha.testing.Needs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ public final class TestRepository implements Commands {
 
   /** Skips the test, but never in CI. */
   public static void need(boolean present, String reason) {
-    assumeTrue(present || "true".equals(System.getenv("CI")), reason);
+    Needs.that(present, reason);
   }
 
   public static void needRoot() {

@@ -3,7 +3,6 @@ package ha.jobs.scenario;
 import static ha.jobs.scenario.TestLeader.ALICE;
 import static ha.jobs.scenario.TestLeader.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.AgentResult;
 import ha.agents.Operation;
@@ -20,6 +19,7 @@ import ha.model.job.JobResult;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.volume.ManagedVolume;
+import ha.testing.Needs;
 import ha.vm.host.NodeInventory;
 import ha.vm.image.ImageFiles;
 import java.io.IOException;
@@ -59,8 +59,7 @@ abstract class EmulatedPair {
   void boot(@TempDir Path temporary) throws IOException {
     String missing = "run lab/drbd/build-host, which needs the packages in .ci/packages";
     boolean built = Files.exists(EmulatedHost.IMAGE.resolve("initrd"));
-    assertThat(built || !"true".equals(System.getenv("CI"))).as(missing).isTrue();
-    assumeTrue(
+    Needs.that(
         built
             && System.getProperty("user.name").equals(Files.getOwner(EmulatedHost.IMAGE).getName()),
         missing);

@@ -5,7 +5,6 @@ import static ha.jobs.scenario.TestVolumes.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
@@ -24,6 +23,7 @@ import ha.model.definition.ResyncRates;
 import ha.model.ledger.OutdatedCause;
 import ha.model.volume.ManagedVolume;
 import ha.storage.host.DrbdSettings;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -81,7 +81,7 @@ final class RealDiskFaultsTest {
 
   @BeforeAll
   void startAVolumeOfAnOlderVersion(@TempDir Path directory) throws IOException {
-    assumeTrue(
+    Needs.that(
         Files.exists(EmulatedHost.IMAGE.resolve("initrd"))
             && System.getProperty("user.name").equals(Files.getOwner(EmulatedHost.IMAGE).getName()),
         "run lab/drbd/build-host, which needs the packages in .ci/packages");

@@ -30,6 +30,7 @@ import ha.model.vm.LibraryImage;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.model.volume.VolumeSnapshot;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,7 +124,7 @@ final class RecordedPlansTest {
       items.forEach(item -> lines.add(name + ": " + Json.text(item)));
     });
     Path file = Path.of("src/test/resources/plans", label + ".txt");
-    if (Boolean.getBoolean("rewrite")) {
+    if (GoldenFiles.isRewriting()) {
       Files.write(file, lines);
     }
     assertThat(lines).isEqualTo(Files.readAllLines(file));

@@ -24,7 +24,7 @@ class ModuleTableTest {
 
   /** Modules without product classes, to which the table does not apply. */
   private static final List<String> OTHERS =
-      List.of("ha-benchmarks", "ha-checks", "ha-picocli", "ha-specs", "packaging");
+      List.of("ha-benchmarks", "ha-checks", "ha-picocli", "ha-specs", "ha-testing", "packaging");
 
   @Test
   void importsAreAllowed() {

@@ -11,6 +11,7 @@ import ha.model.backup.BackupManifest;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -48,7 +49,7 @@ final class StoredFormsTest {
     assertThat(lines)
         .as("a stored name was changed or removed")
         .containsAll(Files.readAllLines(FILE));
-    if (Boolean.getBoolean("rewrite")) {
+    if (GoldenFiles.isRewriting()) {
       Files.write(FILE, lines);
     }
     assertThat(Files.readAllLines(FILE))

@@ -1,9 +1,9 @@
 package ha.checks.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.checks.Project;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ final class ShutdownOrderTest {
 
   @BeforeEach
   void installUnits() throws IOException {
-    assumeTrue(Files.exists(ANALYZE) || "true".equals(System.getenv("CI")), "install systemd");
+    Needs.that(Files.exists(ANALYZE), "install systemd");
     Files.copy(
         Project.thisOne().root().resolve("packaging/etc/had.service"),
         units.resolve("had.service"));

@@ -1,8 +1,8 @@
 package ha.checks.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ class SignTest {
   @Test
   void signsOnlyChecksumsThatMatchTheirFiles(@TempDir Path directory) throws IOException {
     for (String program : new String[] {"gpg", "gpgv", "gpg-agent"}) {
-      assumeTrue(Files.isExecutable(Path.of("/usr/bin", program)), "needs " + program);
+      Needs.that(Files.isExecutable(Path.of("/usr/bin", program)), "needs " + program);
     }
     Process shell =
         new ProcessBuilder("/bin/sh", "-c", SCRIPT, "sh", directory.toString())

@@ -9,8 +9,8 @@ import ha.model.message.Code;
 import ha.model.message.CodeCatalog;
 import ha.model.message.Coded;
 import ha.model.message.Described;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -74,9 +74,6 @@ class CodesTest {
   @Test
   void pageIsTheCatalog() throws IOException {
     String generated = INTRODUCTION + CodeCatalog.markdown();
-    if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(PAGE, generated);
-    }
-    assertThat(Files.readString(PAGE)).isEqualTo(generated);
+    GoldenFiles.check(PAGE, generated);
   }
 }

@@ -11,6 +11,7 @@ import ha.model.key.Kind;
 import ha.model.yaml.NodeConfigReader;
 import ha.model.yaml.YamlReader;
 import ha.setup.SetupQuestions;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,12 +62,7 @@ class ReferenceTest {
         TABLE
             .matcher(written)
             .replaceAll(m -> Matcher.quoteReplacement(m.group(1) + table(m.group(2)) + m.group(4)));
-    if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(page, generated);
-      written = generated;
-    }
-
-    assertThat(written).isEqualTo(generated);
+    GoldenFiles.check(page, generated);
   }
 
   @Test

@@ -6,6 +6,7 @@ import ha.agents.AgentTable;
 import ha.fencing.device.DeviceParameters;
 import ha.model.definition.DefinitionKeys;
 import ha.model.yaml.NodeConfigReader;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,11 +83,7 @@ class SchemaTest {
                 .build()
                 .writeValueAsString(schema)
             + "\n";
-    if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(FOLDER.resolve(name), generated);
-    }
-
-    assertThat(Files.readString(FOLDER.resolve(name))).isEqualTo(generated);
+    GoldenFiles.check(FOLDER.resolve(name), generated);
   }
 
   static Stream<Path> examples() throws IOException {

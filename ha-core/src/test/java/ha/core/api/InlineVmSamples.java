@@ -39,6 +39,7 @@ public final class InlineVmSamples {
   }
 
   public static Definitions read(String yaml) {
-    return new DefaultTimeouts().in(new YamlReader().lenient().read("cluster.yaml", yaml).definitions().orElseThrow());
+    return new DefaultTimeouts()
+        .in(new YamlReader().lenient().read("cluster.yaml", yaml).definitions().orElseThrow());
   }
 }

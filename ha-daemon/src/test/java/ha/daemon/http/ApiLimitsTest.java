@@ -2,7 +2,6 @@ package ha.daemon.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.api.ApiClient;
 import ha.api.ApiError;
@@ -15,6 +14,7 @@ import ha.api.RequestLimits;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
 import ha.model.definition.AccessRole;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -106,7 +106,7 @@ final class ApiLimitsTest {
   }
 
   private static void assumeRoot() {
-    assumeTrue(System.getProperty("user.name").equals("root"), "it has to run as root");
+    Needs.root();
   }
 
   @Test

@@ -4,7 +4,6 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.api.ApiClient;
 import ha.api.ApiError;
@@ -20,6 +19,7 @@ import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
 import ha.model.json.Json;
 import ha.posix.SystemCall;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +129,7 @@ final class ApiServerTest {
 
   @Test
   void othersAreAdmittedWithTheirGroups() throws Exception {
-    assumeTrue(System.getProperty("user.name").equals("root"), "it has to run as root");
+    Needs.root();
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
     try (ApiServer server = serve(ApiServerTest::answering)) {
       Callable<Reply<?>> asking = () -> ask(Endpoints.CONFIG_REVISIONS, new Queries.All());

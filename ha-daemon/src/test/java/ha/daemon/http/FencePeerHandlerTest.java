@@ -2,7 +2,6 @@ package ha.daemon.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.api.ApiError;
 import ha.api.ClusterStatus.QuorumStatus;
@@ -36,6 +35,7 @@ import ha.model.snapshot.OperationRecord;
 import ha.model.yaml.YamlReader;
 import ha.policy.Scheduler;
 import ha.posix.ProgramFiles;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -210,7 +210,7 @@ final class FencePeerHandlerTest {
     Path programs = Files.createDirectories(directory.resolve(client));
     for (String name : List.of(client, "cat", "sed", "sleep", "timeout")) {
       Path there = Path.of("/usr/bin", name);
-      assumeTrue(Files.exists(there), there + " is not installed");
+      Needs.that(Files.exists(there), there + " is not installed");
       ProgramFiles.write(
           programs.resolve(name), "rwx------", "#!/bin/sh\nexec %s \"$@\"\n".formatted(there));
     }

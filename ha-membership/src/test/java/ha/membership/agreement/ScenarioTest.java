@@ -1,7 +1,6 @@
 package ha.membership.agreement;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,10 +36,6 @@ final class ScenarioTest {
         played.append(scenario.command(line).indent(2));
       }
     }
-    if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(file, played);
-    } else {
-      assertThat(played.toString()).isEqualTo(text);
-    }
+    GoldenFiles.check(file, played);
   }
 }

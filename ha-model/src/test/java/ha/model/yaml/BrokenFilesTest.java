@@ -6,6 +6,7 @@ import ha.model.definition.AgentRef;
 import ha.model.yaml.read.AgentCatalog;
 import ha.model.yaml.read.AgentSchema;
 import ha.model.yaml.syntax.Finding;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,12 +42,9 @@ class BrokenFilesTest {
             .map(Finding::toString)
             .collect(Collectors.joining("\n", "", "\n"));
     Path golden = FOLDER.resolve(name.replace(".yaml", ".expected"));
-    if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(golden, said);
-    }
+    GoldenFiles.check(golden, said);
 
     assertThat(result.findings()).isNotEmpty();
-    assertThat(said).isEqualTo(Files.readString(golden));
     assertThat(result.definitions().isEmpty())
         .isEqualTo(
             result.findings().stream().anyMatch(f -> f.severity() == Finding.Severity.ERROR));

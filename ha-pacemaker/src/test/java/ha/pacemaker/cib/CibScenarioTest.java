@@ -1,9 +1,8 @@
 package ha.pacemaker.cib;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import ha.model.plan.PlanText;
 import ha.policy.Scheduler;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,11 +32,7 @@ final class CibScenarioTest {
   private static void run(Path file) throws IOException {
     Path golden = Path.of(file.toString().replaceFirst("\\.xml$", ".txt"));
     String printed = plan(file);
-    if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(golden, printed);
-    } else {
-      assertThat(printed).isEqualTo(Files.readString(golden));
-    }
+    GoldenFiles.check(golden, printed);
   }
 
   private static String plan(Path file) throws IOException {

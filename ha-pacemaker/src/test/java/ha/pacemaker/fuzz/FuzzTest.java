@@ -1,10 +1,10 @@
 package ha.pacemaker.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.pacemaker.conformance.Comparison;
 import ha.pacemaker.conformance.Difference;
+import ha.testing.Needs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -57,8 +57,7 @@ final class FuzzTest {
 
   @Test
   void agreesWithThePeerOnMostSeeds() throws IOException {
-    boolean needed = "true".equals(System.getenv("CI"));
-    assumeTrue(needed || Peer.present(), "no crm_simulate (Debian package pacemaker-cli-utils)");
+    Needs.that(Peer.present(), "no crm_simulate (Debian package pacemaker-cli-utils)");
     assertThat(Peer.present()).as("CI must have crm_simulate").isTrue();
     Peer peer = new Peer(folder);
     int agree = 0;
@@ -71,7 +70,7 @@ final class FuzzTest {
 
   @Test
   void writesTheInputAndPacemakersPlanAsACorpus() throws IOException {
-    assumeTrue(Peer.present(), "no crm_simulate (Debian package pacemaker-cli-utils)");
+    Needs.that(Peer.present(), "no crm_simulate (Debian package pacemaker-cli-utils)");
     Path cib = Path.of("../config-examples/pacemaker-cib.xml");
 
     int status = CorpusWriter.write(List.of(cib), folder, System.out);

@@ -1,7 +1,5 @@
 package ha.policy.examples;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
@@ -16,6 +14,7 @@ import ha.model.yaml.YamlReader;
 import ha.policy.Scheduler;
 import ha.policy.scenario.World;
 import ha.policy.whatif.SnapshotAfterPlan;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,12 +67,7 @@ final class ExamplesTest {
       run.lost(lost, text);
     }
     Path golden = GOLDEN.resolve(name.replace(".yaml", ".txt"));
-    if (Boolean.getBoolean("rewrite")) {
-      Files.createDirectories(GOLDEN);
-      Files.writeString(golden, text);
-    } else {
-      assertThat(text.toString()).isEqualTo(Files.readString(golden));
-    }
+    GoldenFiles.check(golden, text);
   }
 
   /** One cluster from its cold start on. */

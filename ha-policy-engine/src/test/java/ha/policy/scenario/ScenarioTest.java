@@ -1,11 +1,10 @@
 package ha.policy.scenario;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
 import ha.model.plan.PlanText;
 import ha.policy.Scheduler;
+import ha.testing.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,11 +35,7 @@ final class ScenarioTest {
   private static void run(Path file) throws IOException {
     String text = Files.readString(file);
     String printed = play(String.valueOf(file.getFileName()), text.lines().toList());
-    if (Boolean.getBoolean("rewrite")) {
-      Files.writeString(file, printed);
-    } else {
-      assertThat(printed).isEqualTo(text);
-    }
+    GoldenFiles.check(file, printed);
   }
 
   /** Repeats the script and puts the engine's answers after each {@code ----}. */

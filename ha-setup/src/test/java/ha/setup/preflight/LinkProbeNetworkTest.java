@@ -1,10 +1,10 @@
 package ha.setup.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.model.json.Json;
 import ha.setup.preflight.LinkProbe.Heard;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,8 +22,8 @@ class LinkProbeNetworkTest {
 
   @BeforeEach
   void connect() throws IOException, InterruptedException {
-    assumeTrue(System.getProperty("user.name").equals("root"), "it has to run as root");
-    assumeTrue(Files.exists(Path.of("/usr/sbin/ip")), "there is no ip; install iproute2");
+    Needs.root();
+    Needs.that(Files.exists(Path.of("/usr/sbin/ip")), "there is no ip; install iproute2");
     run("ip", "netns", "add", ALICE);
     run("ip", "netns", "add", BOB);
     run(
@@ -86,7 +86,7 @@ class LinkProbeNetworkTest {
 
   @Test
   void firewallOfOneSideIsFoundAndOpenedByTheCommand() throws IOException, InterruptedException {
-    assumeTrue(Files.exists(Path.of("/usr/sbin/nft")), "there is no nft; install nftables");
+    Needs.that(Files.exists(Path.of("/usr/sbin/nft")), "there is no nft; install nftables");
     run("ip", "netns", "exec", BOB, "nft", "add table inet filter");
     run(
         "ip",
@@ -134,7 +134,7 @@ class LinkProbeNetworkTest {
   @Test
   void machinesThatDoNotSeeEachOtherAreToldApartFromAFirewall()
       throws IOException, InterruptedException {
-    assumeTrue(Files.exists(Path.of("/usr/sbin/nft")), "there is no nft; install nftables");
+    Needs.that(Files.exists(Path.of("/usr/sbin/nft")), "there is no nft; install nftables");
     for (String name : List.of(ALICE, BOB)) {
       run("ip", "netns", "exec", name, "nft", "add table arp filter");
       run(

@@ -2,9 +2,9 @@ package ha.vm.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.command.MonoClock;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.DatagramPacket;
@@ -27,9 +27,7 @@ final class RealDrillGuestTest {
 
   @Test
   void aRecordThatTheDiskHasLostIsDetected(@TempDir Path directory) throws Exception {
-    assumeTrue(
-        Files.exists(Path.of(QEMU)) || "true".equals(System.getenv("CI")),
-        "install qemu-system-x86");
+    Needs.that(Files.exists(Path.of(QEMU)), "install qemu-system-x86");
     Path disk = Files.write(directory.resolve("disk.raw"), guest.image());
     runAndKill(disk, 40);
     runAndKill(disk, 1);

@@ -2,7 +2,6 @@ package ha.vm.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.AgentSettings;
 import ha.agents.command.CommandOutcome;
@@ -19,6 +18,7 @@ import ha.storage.host.LocalStorageHost;
 import ha.storage.host.SeedFile;
 import ha.storage.host.StorageTools;
 import ha.storage.host.StorageTools.StorageTask;
+import ha.testing.Needs;
 import ha.vm.image.CopyTarget;
 import ha.vm.image.ImageTools;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +56,7 @@ final class ImageToolsTest {
   @BeforeEach
   void needsTheTools() throws InterruptedException {
     boolean installed = tools.host().hasProgram("qemu-img") && tools.host().hasProgram("xorrisofs");
-    assumeTrue(installed || "true".equals(System.getenv("CI")), "install qemu-utils and xorriso");
+    Needs.that(installed, "install qemu-utils and xorriso");
   }
 
   @ParameterizedTest
@@ -200,9 +200,7 @@ final class ImageToolsTest {
 
   @Test
   void findsAnIsoOnlyIfQemuCanReachIt() throws Exception {
-    assumeTrue(
-        System.getProperty("user.name").equals("root") || "true".equals(System.getenv("CI")),
-        "needs root to act as QEMU's user");
+    Needs.that(System.getProperty("user.name").equals("root"), "needs root to act as QEMU's user");
     String iso = Files.write(directory.resolve("debian.iso"), new byte[MIB]).toString();
     var inspector =
         new VmHostInspector(

@@ -2,7 +2,6 @@ package ha.vm.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.command.CommandJournal;
 import ha.agents.command.CommandRunner;
@@ -10,6 +9,7 @@ import ha.model.vm.FirmwarePackage;
 import ha.model.vm.FirmwareVolume;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageTools;
+import ha.testing.Needs;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -32,10 +32,9 @@ final class NewFirmwareTest {
 
   @BeforeAll
   static void needsTheTools() {
-    assumeTrue(
+    Needs.that(
         Stream.of(FirmwarePackage.OVMF, FirmwarePackage.SWTPM_TOOLS)
-                .allMatch(needed -> Files.exists(Path.of(needed.file())))
-            || "true".equals(System.getenv("CI")),
+            .allMatch(needed -> Files.exists(Path.of(needed.file()))),
         "install ovmf and swtpm-tools");
   }
 

@@ -1,7 +1,6 @@
 package ha.vm.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.AgentSettings;
 import ha.model.NodeName;
@@ -12,6 +11,7 @@ import ha.model.vm.FirmwareVolume;
 import ha.storage.host.DiskFile;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageTools;
+import ha.testing.Needs;
 import ha.vm.IsolatedGuest;
 import ha.vm.image.EfiLoaders;
 import ha.vm.image.ImageTools;
@@ -45,9 +45,7 @@ final class UefiImportTest {
     for (String program : List.of("qemu-img", IsolatedGuest.PROGRAM, "sfdisk", "mformat")) {
       installed &= tools.host().hasProgram(program);
     }
-    assumeTrue(
-        installed || "true".equals(System.getenv("CI")),
-        "install ovmf, qemu-system-x86, qemu-utils, fdisk and mtools");
+    Needs.that(installed, "install ovmf, qemu-system-x86, qemu-utils, fdisk and mtools");
   }
 
   @ParameterizedTest

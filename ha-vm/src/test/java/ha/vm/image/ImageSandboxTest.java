@@ -1,12 +1,12 @@
 package ha.vm.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.AgentSettings;
 import ha.model.system.PrivateFiles;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageTools;
+import ha.testing.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +19,7 @@ final class ImageSandboxTest {
 
   @Test
   void aProgramCanOnlyReadTheImageAndWriteTheTarget() throws Exception {
-    assumeTrue(ImageSandbox.isPrivileged() || "true".equals(System.getenv("CI")), "needs root");
+    Needs.that(ImageSandbox.isPrivileged(), "needs root");
     for (String name : List.of("image", "target", "secret")) {
       PrivateFiles.replace(directory.resolve(name), name);
     }

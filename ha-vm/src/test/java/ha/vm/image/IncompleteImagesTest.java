@@ -3,7 +3,6 @@ package ha.vm.image;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.AgentSettings;
 import ha.model.NodeName;
@@ -11,6 +10,7 @@ import ha.model.vm.DiskImage;
 import ha.model.vm.DiskImage.ImageFormat;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageTools;
+import ha.testing.Needs;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -41,7 +41,7 @@ final class IncompleteImagesTest {
   @BeforeEach
   void needsTheTools() throws InterruptedException {
     boolean installed = tools.host().hasProgram("qemu-img") && tools.host().hasProgram("xorrisofs");
-    assumeTrue(installed || "true".equals(System.getenv("CI")), "install qemu-utils and xorriso");
+    Needs.that(installed, "install qemu-utils and xorriso");
   }
 
   @ParameterizedTest

@@ -2,7 +2,6 @@ package ha.vm.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.AgentSettings;
 import ha.api.job.VmHost;
@@ -10,6 +9,7 @@ import ha.model.NodeName;
 import ha.model.vm.DiskImage;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageTools;
+import ha.testing.Needs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -34,9 +34,7 @@ final class OvaImageTest {
 
   @BeforeEach
   void writeADisk() throws Exception {
-    assumeTrue(
-        tools.host().hasProgram("qemu-img") || "true".equals(System.getenv("CI")),
-        "install qemu-utils");
+    Needs.that(tools.host().hasProgram("qemu-img"), "install qemu-utils");
     new Random(1).nextBytes(content);
     Arrays.fill(content, MIB / 2, 2 * MIB, (byte) 0);
     Files.write(directory.resolve("host.raw"), content);
