@@ -38,6 +38,14 @@ public final class JobTypes {
     }
   }
 
+  /** Adds the types of a feature that depends on these. Its checks run first. */
+  public JobTypes plus(
+      List<List<JobType<?>>> features, List<JobType.DirectAction<JobDraft, JobPlan>> moreChecks) {
+    return new JobTypes(
+        Stream.concat(Stream.of(all), features.stream()).toList(),
+        Stream.concat(moreChecks.stream(), checks.stream()).toList());
+  }
+
   public JobType<?> of(Class<?> request) {
     return all.stream()
         .filter(type -> type.request == request)
