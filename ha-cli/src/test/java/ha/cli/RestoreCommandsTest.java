@@ -9,6 +9,7 @@ import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobList;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.api.job.JobMessages.QueuedJob;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.RestoreAsNew;
 import ha.api.job.VolumeRequest.RestoreInPlace;
@@ -137,7 +138,8 @@ class RestoreCommandsTest extends CommandTest {
         new JobList(
             List.of(
                 SampleJobs.job(6, prune, JobState.RUNNING),
-                SampleJobs.job(7, done.plan(), JobState.RUNNING)));
+                SampleJobs.job(7, done.plan(), JobState.RUNNING)),
+            List.of(new QueuedJob(7, 6)));
     AtomicInteger queries = new AtomicInteger();
     daemon()
         .on(

@@ -2,7 +2,9 @@ package ha.jobs;
 
 import ha.api.Refusal;
 import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobList;
 import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.JobMessages.QueuedJob;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
@@ -59,6 +61,17 @@ public final class JobTypes {
 
   public List<JobSchedule> schedules() {
     return all.stream().flatMap(type -> type.schedules.stream()).toList();
+  }
+
+  /** The jobs for the API, with the blocker of each one that waits. */
+  public JobList list(List<Job> jobs) {
+    JobLocks locks = new JobLocks(this, jobs);
+    return new JobList(
+        jobs,
+        jobs.stream()
+            .flatMap(job ->
+                locks.blocker(job).map(other -> new QueuedJob(job.id(), other.id())).stream())
+            .toList());
   }
 
   /** Queries the servers, and submits the request to the leader. Blocks. */

@@ -30,6 +30,11 @@ public final class PlanBuilder {
     this.subject = subject;
   }
 
+  /** See {@link JobStep#server}. */
+  public PlanBuilder(NodeName server) {
+    this(new ResourceId(server.value()));
+  }
+
   public PlanBuilder(VmTarget target) {
     this(target.name());
     this.target = Optional.of(target);

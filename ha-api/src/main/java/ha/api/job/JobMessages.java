@@ -40,12 +40,37 @@ public interface JobMessages {
     }
   }
 
-  /** The active jobs and the latest finished ones, oldest first. */
-  record JobList(List<Job> jobs) {
+  /**
+   * The active jobs and the latest finished ones, oldest first.
+   *
+   * @param queued the jobs that wait for another job; a leader before version 1.2 reports none
+   */
+  record JobList(
+      List<Job> jobs, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<QueuedJob> queued) {
+    public JobList(List<Job> jobs) {
+      this(jobs, List.of());
+    }
+
     public JobList {
       jobs = List.copyOf(jobs);
+      queued = List.copyOf(queued);
+    }
+
+    public Optional<Job> job(long id) {
+      return jobs.stream().filter(job -> job.id() == id).findFirst();
+    }
+
+    /** The job for which {@code waiting} waits. */
+    public Optional<Job> blocker(Job waiting) {
+      return queued.stream()
+          .filter(one -> one.job() == waiting.id())
+          .findFirst()
+          .flatMap(one -> job(one.waitsFor()));
     }
   }
+
+  /** The ID of a job that waits for a lock, and that of the oldest job in its way. */
+  record QueuedJob(long job, long waitsFor) {}
 
   /** With {@code force}, the job ends without a rollback. That needs its nodes to be offline. */
   record JobCancel(long id, boolean force) {}

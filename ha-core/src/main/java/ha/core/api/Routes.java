@@ -18,7 +18,6 @@ import ha.api.UsageMessages.OfNodeHistory;
 import ha.api.UsageMessages.OfUsage;
 import ha.api.VmList;
 import ha.api.job.JobActionTexts;
-import ha.api.job.JobMessages.JobList;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.api.job.VmMessages.OfGuest;
 import ha.backup.BackupQueries;
@@ -166,7 +165,7 @@ public final class Routes {
         .redactedBy(ViewerRedaction::of);
     add(Endpoints.IMAGES, VIEWER).byLeader(CoreRequest::images);
     add(Endpoints.JOBS, VIEWER)
-        .byLeader(c -> new JobList(c.view().record().jobs()))
+        .byLeader(c -> JobFeatures.ALL.list(c.view().record().jobs()))
         .redactedBy(ViewerRedaction::of);
     add(Endpoints.JOB_ACTIONS, VIEWER).byReceiver(JobCalls.class, (_, _) -> JobActionTexts.all());
     add(Endpoints.START_JOB, ADMIN)

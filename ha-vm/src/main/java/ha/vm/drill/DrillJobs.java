@@ -169,16 +169,16 @@ public record DrillJobs(JobDraft draft) {
           job.on(List.of(node), JobAction.DRILL_CREATE);
           created = true;
         }
-        job.add(ServerWaits.step(JobAction.DRILL_PLACE, node))
-            .add(ServerWaits.step(JobAction.DRILL_READY, node));
+        job.add(JobStep.ofServer(JobAction.DRILL_PLACE, node))
+            .add(JobStep.ofServer(JobAction.DRILL_READY, node));
       }
       if (test.action() == JobAction.DRILL_CRASH) {
-        job.add(ServerWaits.step(JobAction.DRILL_ARM_CRASH, node, node));
+        job.add(JobStep.ofServer(JobAction.DRILL_ARM_CRASH, node, node));
       }
       job.add(
           new JobStep(test.action(), new ResourceId(test.subject()), List.of(drill.peerOf(node))));
       if (test.mayPowerOff()) {
-        job.add(ServerWaits.step(JobAction.WAIT_FOR_NODE, node))
+        job.add(JobStep.ofServer(JobAction.WAIT_FOR_NODE, node))
             .byLeader(JobAction.WAIT_FOR_REDUNDANCY);
       }
     }

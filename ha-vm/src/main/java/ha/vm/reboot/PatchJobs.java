@@ -79,7 +79,7 @@ public record PatchJobs(JobDraft draft) {
   }
 
   private static List<JobStep> steps(NodeName node, PatchMode mode) {
-    PlanBuilder steps = new PlanBuilder(new ResourceId(node.value()));
+    PlanBuilder steps = new PlanBuilder(node);
     List<NodeName> server = List.of(node);
     steps
         .on(server, JobAction.NOTE_BOOT)

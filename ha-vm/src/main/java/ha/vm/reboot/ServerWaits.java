@@ -10,7 +10,6 @@ import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobState;
-import ha.model.job.JobStep;
 import ha.model.job.PatchDetail;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
@@ -47,14 +46,9 @@ public record ServerWaits(JobContext context, Job job) {
     return new ServerWaits(step.context(), step.job());
   }
 
-  /** A step that concerns a server. Without {@code nodes}, the leader runs it. */
-  public static JobStep step(JobAction action, NodeName server, NodeName... nodes) {
-    return new JobStep(action, new ResourceId(server.value()), List.of(nodes));
-  }
-
-  /** The server of the current {@link #step}. */
+  /** The server of the current step. */
   public NodeName server() {
-    return new NodeName(job.step().orElseThrow().volume().value());
+    return job.step().orElseThrow().server();
   }
 
   public ClusterRedundancy redundancy() {

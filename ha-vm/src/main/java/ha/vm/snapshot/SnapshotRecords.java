@@ -27,7 +27,7 @@ public record SnapshotRecords(JobContext context, Job job) {
           .on(JobAction.FORGET_SNAPSHOT, s -> List.of(s.recorded(false)));
 
   private VmOperation lock() {
-    return new VmOperation.JobLock(job.step().orElseThrow().volume(), job.id());
+    return new VmOperation.JobLock(job.step().orElseThrow().vm(), job.id());
   }
 
   private LedgerEntry recorded(boolean exists) {

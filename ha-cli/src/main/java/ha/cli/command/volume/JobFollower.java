@@ -85,8 +85,8 @@ public final class JobFollower {
           && job.step().filter(enough).isEmpty()
           && timeout.compareTo(Duration.ofNanos(System.nanoTime() - began)) > 0) {
         LockSupport.parkNanos(POLL.toNanos());
-        List<Job> all = jobs(start);
-        Job next = all.stream().filter(one -> one.id() == start.id()).findFirst().orElse(job);
+        JobList all = jobs(start);
+        Job next = all.job(start.id()).orElse(job);
         if (!context.json()) {
           report(job, next, all);
         }
@@ -99,12 +99,12 @@ public final class JobFollower {
   }
 
   /** Outlasts a leader election and a restart of the daemon. */
-  private List<Job> jobs(Job known) {
+  private JobList jobs(Job known) {
     long end = System.nanoTime() + MAX_UNREACHABLE.toNanos();
     while (true) {
       switch (session.attempt(Endpoints.JOBS)) {
         case Reply.Done<JobList>(JobList list) -> {
-          return list.jobs();
+          return list;
         }
         case Reply.Failed<JobList>(ApiError error) -> {
           if (error.kind() == ApiError.Kind.DENIED || System.nanoTime() - end > 0) {
@@ -121,7 +121,7 @@ public final class JobFollower {
     }
   }
 
-  private void report(Job before, Job now, List<Job> all) {
+  private void report(Job before, Job now, JobList all) {
     Page page = context.page();
     boolean sameList = (before.state() == JobState.ROLLING_BACK) == JobView.isRollback(now);
     if (!sameList && JobView.isRollback(now)) {

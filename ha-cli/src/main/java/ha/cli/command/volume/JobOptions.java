@@ -25,6 +25,18 @@ public final class JobOptions {
       description = "Reason for the change, recorded in the history.")
   String reason = "";
 
+  public boolean dryRun() {
+    return dryRun;
+  }
+
+  public boolean noWait() {
+    return noWait;
+  }
+
+  public boolean yes() {
+    return yes;
+  }
+
   /** For a command that can also change the configuration directly. */
   public static JobOptions of(RequestOptions request, PreviewOptions preview) {
     JobOptions options = new JobOptions();

@@ -1,15 +1,12 @@
 package ha.cli.command.volume;
 
-import ha.backup.BackupJobs;
-import ha.backup.restore.RestoreJobs;
+import ha.api.job.JobMessages.JobList;
 import ha.cli.text.DiffView;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
-import ha.jobs.JobLocks;
-import ha.jobs.JobTypes;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Shell;
@@ -24,9 +21,6 @@ import ha.model.job.PatchDetail;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
-import ha.storage.plan.VolumeJobs;
-import ha.vm.plan.VmJobTypes;
-import ha.vm.snapshot.SnapshotJobs;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -37,7 +31,8 @@ import java.util.Optional;
 final class JobView {
   private JobView() {}
 
-  static void list(Page page, List<Job> jobs, Instant now) {
+  static void list(Page page, JobList all, Instant now) {
+    List<Job> jobs = all.jobs();
     if (jobs.isEmpty()) {
       page.remark("No jobs have run yet.");
       return;
@@ -59,23 +54,12 @@ final class JobView {
           Line.of(job.state().isActive() ? current(job) : job.cause()));
     }
     table.onto(page, 0);
-    jobs.forEach(job -> queued(job, jobs).ifPresent(page::add));
+    jobs.forEach(job -> queued(job, all).ifPresent(page::add));
   }
 
   /** Names the job for which {@code job} waits. */
-  static Optional<String> queued(Job job, List<Job> all) {
-    if (job.position() > 0 || all.stream().filter(one -> one.state().isActive()).count() < 2) {
-      return Optional.empty();
-    }
-    var types =
-        List.of(
-            VolumeJobs.TYPES,
-            VmJobTypes.TYPES,
-            SnapshotJobs.TYPES,
-            BackupJobs.TYPES,
-            RestoreJobs.TYPES);
-    return new JobLocks(new JobTypes(types, List.of()), all)
-        .blocker(job)
+  static Optional<String> queued(Job job, JobList all) {
+    return all.blocker(job)
         .map(other ->
             "job %d waits for job %d (%s)".formatted(job.id(), other.id(), other.plan().title())
                 + (other.plan().kind() == JobPlan.JobKind.PRUNE_BACKUPS

@@ -11,7 +11,6 @@ import ha.cli.Session;
 import ha.cli.text.Line;
 import ha.model.job.Job;
 import ha.model.message.Fix;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -39,19 +38,17 @@ public final class JobsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    JobList list = new Session(context).ask(Endpoints.JOBS);
-    context.show(list, page -> JobView.list(page, list.jobs(), context.now()));
+    JobList list = jobs();
+    context.show(list, page -> JobView.list(page, list, context.now()));
     return ExitCode.OK;
   }
 
-  private List<Job> jobs() {
-    return new Session(context).ask(Endpoints.JOBS).jobs();
+  private JobList jobs() {
+    return new Session(context).ask(Endpoints.JOBS);
   }
 
-  private static Job find(List<Job> jobs, long id) {
-    return jobs.stream()
-        .filter(job -> job.id() == id)
-        .findFirst()
+  private static Job find(JobList jobs, long id) {
+    return jobs.job(id)
         .orElseThrow(() ->
             new CommandFailure(
                 VolumeError.NO_SUCH_JOB, "there is no job " + id, Fix.hactl("jobs")));
@@ -74,7 +71,7 @@ public final class JobsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-      List<Job> jobs = jobs();
+      JobList jobs = jobs();
       Job job = find(jobs, id);
       context.show(
           job,

@@ -1,4 +1,4 @@
-package ha.cli.command.volume;
+package ha.cli.command.server;
 
 import ha.api.Endpoints;
 import ha.api.VolumeError;
@@ -11,6 +11,9 @@ import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.command.support.ControlC;
+import ha.cli.command.volume.JobOptions;
+import ha.cli.command.volume.JobStarter;
+import ha.cli.command.volume.StorageOptions;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.model.NodeName;
@@ -114,17 +117,17 @@ public final class DrillCommand implements Callable<Integer> {
     JobAnswer dry = jobs.send(request(session, !harmless), true);
     DrillDetail drill = detail(dry.job().orElseThrow());
     NodeName here = session.here();
-    if (options.dryRun || !context.json()) {
+    if (options.dryRun() || !context.json()) {
       context.show(dry, page -> preview(page, drill, dry.warnings(), here));
     }
-    if (options.dryRun) {
+    if (options.dryRun()) {
       return ExitCode.OK;
     }
-    new Consent(context, options.yes).ask(List.of(), "Start the drill?");
+    new Consent(context, options.yes()).ask(List.of(), "Start the drill?");
     // A VM that stops now must not add a power-off that was not shown.
     VolumeRequest confirmed =
         request(session, drill.tests().stream().anyMatch(DrillTest::mayPowerOff));
-    if (options.noWait) {
+    if (options.noWait()) {
       return jobs.run(confirmed);
     }
     try (ControlC interrupt = new ControlC()) {
@@ -192,12 +195,7 @@ public final class DrillCommand implements Callable<Integer> {
         context.err().flush();
       }
       LockSupport.parkNanos(POLL.toNanos());
-      job =
-          session.attempt(Endpoints.JOBS).done().stream()
-              .flatMap(all -> all.jobs().stream())
-              .filter(one -> one.id() == start.id())
-              .findFirst()
-              .orElse(job);
+      job = session.attempt(Endpoints.JOBS).done().flatMap(all -> all.job(start.id())).orElse(job);
     }
     DrillReport result = DrillReport.of(job);
     context.show(result, result::onto);
@@ -214,7 +212,7 @@ public final class DrillCommand implements Callable<Integer> {
             .next(job.result())
             .filter(test -> test.needsPerson() && test.action() == step.action())
             .isPresent();
-    String text = step.action().text(step.volume().value());
+    String text = step.action().text(step.subject());
     if (manual) {
       return job.percent().isPresent() ? "Your turn: " + text : "  wait for the guest's records";
     }

@@ -1,4 +1,4 @@
-package ha.cli.command.volume;
+package ha.cli.command.server;
 
 import ha.api.Product;
 import ha.cli.text.Line;

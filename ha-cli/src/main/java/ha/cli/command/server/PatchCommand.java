@@ -1,8 +1,11 @@
-package ha.cli.command.volume;
+package ha.cli.command.server;
 
 import ha.api.job.VolumeRequest;
 import ha.cli.Context;
 import ha.cli.Session;
+import ha.cli.command.volume.JobOptions;
+import ha.cli.command.volume.JobStarter;
+import ha.cli.command.volume.StorageOptions;
 import ha.model.NodeName;
 import ha.model.job.PatchDetail.PatchMode;
 import java.util.ArrayList;
