@@ -1,7 +1,7 @@
 package ha.agents.clusterfs;
 
 import ha.agents.AgentResult;
-import ha.agents.recorded.Recording;
+import ha.host.Recording;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

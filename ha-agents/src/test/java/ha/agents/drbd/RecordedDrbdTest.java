@@ -1,7 +1,7 @@
 package ha.agents.drbd;
 
 import ha.agents.AgentResult;
-import ha.agents.recorded.Recording;
+import ha.host.Recording;
 import ha.host.drbd.DrbdConf;
 import ha.host.drbd.DrbdState;
 import ha.model.NodeName;

@@ -18,6 +18,7 @@ import ha.model.ledger.ConsoleChange;
 import ha.model.ledger.LedgerEntry;
 import ha.model.yaml.YamlReader;
 import ha.posix.PtyProcess;
+import ha.vm.query.VmStatuses;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -78,7 +79,10 @@ final class SerialConsolesTest extends ConsoleScene {
   @Override
   CompletableFuture<ApiReply> answer(ApiCall call) {
     return CompletableFuture.completedFuture(
-        backend.refusal(call).map(ApiReply::failed).orElse(VmStatuses.running(node, VMS)));
+        backend
+            .refusal(call)
+            .map(ApiReply::failed)
+            .orElse(ApiReply.ok(VmStatuses.running(node, VMS))));
   }
 
   @Override

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.FailoverReadiness.Survival;
 import ha.core.ReadyPair;
 import ha.core.api.view.ApiView;
-import ha.daemon.runtime.loop.VirtualTasks;
+import ha.host.schedule.VirtualTasks;
 import ha.model.definition.Definitions;
 import ha.policy.Scheduler;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package ha.daemon.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.runtime.loop.VirtualTasks;
+import ha.host.schedule.VirtualTasks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

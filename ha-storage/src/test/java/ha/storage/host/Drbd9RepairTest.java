@@ -27,7 +27,7 @@ final class Drbd9RepairTest implements StorageHost {
 
   @Test
   void aRepairCopiesTheMarkedBlocks() throws IOException, InterruptedException {
-    ManagedVolume web = DrbdConfigFileTest.WEB;
+    ManagedVolume web = TestVolumes.WEB;
     NodeName bob = web.nodes().getLast();
     JobPlan plan =
         new PlanBuilder(web.name())

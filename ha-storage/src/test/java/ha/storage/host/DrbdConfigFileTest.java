@@ -1,17 +1,16 @@
 package ha.storage.host;
 
+import static ha.storage.host.TestVolumes.WEB;
+import static ha.storage.host.TestVolumes.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.drbd.ManagedDrbdFile;
 import ha.model.Formats;
 import ha.model.NodeName;
-import ha.model.ResourceId;
 import ha.model.definition.ResyncRates;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,20 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class DrbdConfigFileTest {
-  static final ManagedVolume WEB =
-      new ManagedVolume(
-          new ResourceId("web"),
-          "id100",
-          12 << 20,
-          16 << 20,
-          100,
-          7900,
-          List.of(backing("alice", 1), backing("bob", 2)),
-          Optional.empty(),
-          true,
-          VerifyState.NONE,
-          Optional.empty());
-
   private static final String HANDLER = "/sbin/had-fence-peer";
   private final DrbdConfigFile current = new DrbdConfigFile(WEB, false);
 
@@ -106,14 +91,5 @@ final class DrbdConfigFileTest {
     assertThat(DrbdConfigFile.withoutPeer(file("web.res"), bob)).contains(single);
     assertThat(DrbdConfigFile.withoutPeer(single, bob)).contains(single);
     assertThat(current.withPeer(single, HANDLER)).contains(file("web.res"));
-  }
-
-  private static ManagedVolume.Backing backing(String node, int number) {
-    return new ManagedVolume.Backing(
-        new NodeName(node), "192.168.9." + number, "ha", "web", Optional.empty());
-  }
-
-  private static String file(String name) throws IOException {
-    return Files.readString(Path.of("src/test/resources/drbd", name));
   }
 }

@@ -53,7 +53,7 @@ final class LvmFailuresTest implements StorageHost {
         {"vg_name":"ha", "lv_name":"web_grow", "lv_tags":"ha.volume=id100"}
         """;
     Lvm lvm = new Lvm(new StorageTools(this));
-    ManagedVolume web = DrbdConfigFileTest.WEB;
+    ManagedVolume web = TestVolumes.WEB;
     assertThatThrownBy(() -> lvm.removeAllExcept(web, web.replicas().getFirst()))
         .hasMessageContaining("failed/web");
     assertThat(targetsOf("lvremove")).containsExactly("failed/web", "ha/web_grow");
@@ -63,7 +63,7 @@ final class LvmFailuresTest implements StorageHost {
   @Test
   void aReplicaCountsAsBlankOnlyAfterItsMarkWasRemoved() throws Exception {
     Lvm lvm = new Lvm(new StorageTools(this));
-    ManagedVolume web = DrbdConfigFileTest.WEB;
+    ManagedVolume web = TestVolumes.WEB;
     volumes =
         "{\"vg_name\":\"ha\", \"lv_name\":\"web\", \"lv_tags\":\"ha.volume=id100,ha.unused\"}";
     assertThat(lvm.takeBlankMark(web, web.replicas().getFirst())).isFalse();

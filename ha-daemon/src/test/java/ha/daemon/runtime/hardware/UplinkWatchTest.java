@@ -3,7 +3,7 @@ package ha.daemon.runtime.hardware;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.core.controller.event.CoreEvent;
-import ha.daemon.runtime.loop.VirtualTasks;
+import ha.host.schedule.VirtualTasks;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;

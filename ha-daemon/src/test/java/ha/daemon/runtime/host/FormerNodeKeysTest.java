@@ -3,7 +3,7 @@ package ha.daemon.runtime.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentSettings;
-import ha.daemon.runtime.loop.VirtualTasks;
+import ha.host.schedule.VirtualTasks;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;

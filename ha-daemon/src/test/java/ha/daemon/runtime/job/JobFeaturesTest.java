@@ -12,7 +12,7 @@ import ha.api.job.JobMessages.StepReport;
 import ha.api.job.JobMessages.StepVerdict;
 import ha.api.job.VolumeRequest;
 import ha.core.api.config.JobFeatures;
-import ha.daemon.runtime.loop.VirtualTasks;
+import ha.host.schedule.VirtualTasks;
 import ha.jobs.runtime.JobEnvironment;
 import ha.jobs.runtime.JobRunner;
 import ha.model.NodeName;

@@ -7,7 +7,7 @@ import ha.agents.command.CommandOutcome;
 import ha.api.job.VolumeRequest;
 import ha.core.api.config.JobFeatures;
 import ha.core.controller.plan.EffectiveConfig;
-import ha.daemon.runtime.loop.VirtualTasks;
+import ha.host.schedule.VirtualTasks;
 import ha.jobs.JobLocks;
 import ha.jobs.JobUpdate;
 import ha.model.NodeName;

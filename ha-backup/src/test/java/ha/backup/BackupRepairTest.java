@@ -1,0 +1,176 @@
+package ha.backup;
+
+import static ha.backup.restic.TestRepository.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.api.job.VolumeRequest;
+import ha.api.job.VolumeRequest.RepairBackups;
+import ha.api.job.VolumeRequest.RunBackup;
+import ha.api.job.VolumeRequest.TestRestore;
+import ha.api.job.VolumeRequest.TrackBackups;
+import ha.backup.restic.RepositoryCheck;
+import ha.backup.restic.TestRepository;
+import ha.model.backup.BackupSubject.SubjectKind;
+import ha.model.backup.StoredBackup;
+import ha.model.job.BackupDetail;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobState;
+import ha.model.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Jobs that find and repair damage in the repository. */
+final class BackupRepairTest extends BackupJobFixture {
+  BackupRepairTest(@TempDir Path root) throws IOException {
+    super(root);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void damageStopsTheExpiryUntilTheRepairHasStoredTheDataAgain(boolean diskStillHasIt)
+      throws Exception {
+    configure("keep-last: 1, keep-daily: 0, check-days: 1, schedule: never");
+    submit(new TrackBackups());
+    byte[] old = Arrays.copyOf(snapshot, BYTES);
+    StoredBackup good = BackupDetail.stored(run(RUN)).orElseThrow();
+    List<Path> before = packs();
+    snapshot = TestRepository.random(BYTES + 4097);
+    StoredBackup damaged = BackupDetail.stored(run(RUN)).orElseThrow();
+    flipBit(packs().stream().filter(pack -> !before.contains(pack)).toList());
+
+    assertThat(run(PRUNE).failures())
+        .singleElement()
+        .matches(failure -> failure.action() == JobAction.READ_REPOSITORY);
+    assertThat(problems()).containsExactly("backup-repository-damaged");
+    assertThat(submit(RUN).warnings())
+        .singleElement()
+        .asString()
+        .contains("hactl vm backup repair");
+    finish(leader.job());
+    assertThat(due()).isEmpty();
+    assertThatThrownBy(() -> submit(PRUNE)).hasMessageContaining("no backup expires");
+    assertThat(TestRepository.restore(restic, good, 0)).isEqualTo(old);
+
+    configure("keep-last: 9, schedule: never");
+    byte[] lost = Arrays.copyOf(snapshot, BYTES);
+    snapshot = diskStillHasIt ? snapshot : TestRepository.random(BYTES + 4098);
+    assertThat(run(new RepairBackups()).cause()).isEmpty();
+    assertThat(problems()).containsExactly("backup-repair-running");
+    assertThatThrownBy(() -> submit(PRUNE)).hasMessageContaining("no backup expires");
+    while (!due().isEmpty()) {
+      assertThat(run(due().getFirst()).cause()).isEmpty();
+    }
+
+    assertThat(problems()).isEmpty();
+    List<StoredBackup> left = restic.contents(TIMEOUT).backups();
+    assertThat(left).contains(good, status().last().orElseThrow());
+    assertThat(left.contains(damaged)).isEqualTo(diskStillHasIt);
+    assertThat(Json.text(leader.record.history()).contains(damaged.shortId() + " of files"))
+        .isEqualTo(!diskStillHasIt);
+    assertThat(TestRepository.restore(restic, status().last().orElseThrow(), 0))
+        .isEqualTo(Arrays.copyOf(snapshot, BYTES));
+    if (diskStillHasIt) {
+      assertThat(TestRepository.restore(restic, damaged, 0)).isEqualTo(lost);
+    }
+    new RepositoryCheck(restic).readPart(1, 1, Optional.empty());
+  }
+
+  @Test
+  void theCheckAfterARoundFindsALostFileBeforeAnythingExpires() throws Exception {
+    run(RUN);
+    for (Path pack : packs()) {
+      Files.delete(pack);
+    }
+    run(new RunBackup(SubjectKind.VOLUME, "files", true));
+
+    assertThat(run(PRUNE).state()).isEqualTo(JobState.FAILED);
+
+    assertThat(problems()).containsExactly("backup-repository-damaged");
+    assertThat(restic.contents(TIMEOUT).backups()).hasSize(2);
+  }
+
+  @Test
+  void aPruneThatHasWaitedForATestDoesNotBeginAfterItHasFoundDamage() throws Exception {
+    StoredBackup backup = BackupDetail.stored(run(RUN)).orElseThrow();
+    flipBit(packs());
+    Job test =
+        submit(new TestRestore(backup.subject(), backup.id(), Optional.empty(), Optional.empty()))
+            .job()
+            .orElseThrow();
+    Job prune = submit(PRUNE).job().orElseThrow();
+
+    assertThat(finish(test).cause()).contains("is damaged");
+
+    assertThat(finish(prune).cause()).contains("no backup expires");
+    assertThat(problems()).containsExactly("restore-test-failed", "backup-repository-damaged");
+  }
+
+  @Test
+  void aFailedPruneIsReportedUntilOneSucceeds() throws Exception {
+    Path repository = node.root.resolve("repository");
+    Path away = Files.move(repository, node.root.resolve("away"));
+    run(PRUNE);
+    assertThat(problems()).containsExactly("backup-prune-failed");
+
+    Files.move(away, repository);
+    run(PRUNE);
+    assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void aRepairRepeatsACanceledBackupThatHasNoSchedule() throws Exception {
+    configure("schedule: never");
+    run(RUN);
+    submit(RUN);
+    leader.cancel(false);
+    finish(leader.job());
+    run(new RepairBackups());
+
+    assertThat(due()).contains(new RunBackup(SubjectKind.VOLUME, "files", true));
+    assertThatThrownBy(() -> submit(new VolumeRequest.PruneBackups(Optional.empty(), false)))
+        .hasMessageContaining("no backup expires");
+  }
+
+  @Test
+  void onlyAPersonEndsARepairWhoseBackupsFail() throws Exception {
+    configure("schedule: never");
+    run(RUN);
+    run(new RepairBackups());
+    var manual = new VolumeRequest.PruneBackups(Optional.empty(), false);
+    assertThatThrownBy(() -> submit(manual)).hasMessageContaining("no backup expires");
+    freeBytes = 0;
+    submit(new RunBackup(SubjectKind.VOLUME, "files", true));
+
+    assertThatThrownBy(() -> submit(PRUNE)).hasMessageContaining("no backup expires");
+    assertThat(run(manual).cause()).isEmpty();
+    assertThat(problems()).containsExactly("last-backup-failed");
+  }
+
+  private List<Path> packs() throws IOException {
+    try (Stream<Path> files = Files.walk(node.root.resolve("repository/data"))) {
+      return files.filter(Files::isRegularFile).toList();
+    }
+  }
+
+  /** Damages the largest file, which has the disk's data. */
+  private static void flipBit(List<Path> packs) throws IOException {
+    Path pack =
+        packs.stream().max(Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
+    byte[] content = Files.readAllBytes(pack);
+    content[content.length / 2] ^= 1;
+    Files.delete(pack);
+    Files.write(pack, content);
+  }
+}
