@@ -2,35 +2,33 @@ package ha.vm.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.agents.command.Command;
-import ha.agents.command.CommandOutcome;
 import ha.host.domain.CpuModels;
 import ha.model.vm.HypervisorType;
-import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
-import java.time.Duration;
-import java.util.ArrayList;
+import ha.storage.simulated.SimulatedHost;
+import ha.storage.simulated.SimulatedHost.PathUse;
+import ha.vm.simulated.SimulatedLibvirt;
+import ha.vm.simulated.SimulatedLibvirt.CpuModel;
 import java.util.List;
-import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A host on which QEMU lists models as usable that libvirt rejects. */
-final class CpuModelCheckTest implements StorageHost {
+final class CpuModelCheckTest {
   private static final String ICE_LAKE = "Icelake-Server-noTSX";
-  private static final String CAPABILITIES =
-"""
-<domainCapabilities><machine>pc-q35-7.2</machine><cpu><mode name='custom'>
-<model usable='yes' vendor='Intel'>Westmere</model>
-<model usable='yes' vendor='Intel'>Icelake-Server-noTSX</model>
-<model usable='no' vendor='AMD'>EPYC</model>
-      </mode></cpu></domainCapabilities>
-""";
 
-  private final List<String> accepted = new ArrayList<>();
+  private final SimulatedHost host = new SimulatedHost();
   private String missingFeature = "mpx";
 
   private List<String> models() throws Exception {
-    return new LibvirtTools(new StorageTools(this))
+    SimulatedLibvirt.installOn(host)
+        .cpuModels
+        .addAll(
+            List.of(
+                new CpuModel("Westmere", "Intel", true, List.of()),
+                new CpuModel(ICE_LAKE, "Intel", true, List.of(missingFeature)),
+                new CpuModel("EPYC", "AMD", false, List.of())));
+    return new LibvirtTools(new StorageTools(host))
         .facts(HypervisorType.KVM, CpuModels.PREFERRED)
         .cpuModels();
   }
@@ -38,7 +36,10 @@ final class CpuModelCheckTest implements StorageHost {
   @Test
   void iceLakeIsAcceptedWithTheElementThatTheVmGets() throws Exception {
     assertThat(models()).containsExactly("Westmere", ICE_LAKE);
-    assertThat(accepted).contains(CpuModels.element(ICE_LAKE));
+    assertThat(host.commands())
+        .filteredOn(call -> call.has("hypervisor-cpu-compare") && call.line().contains(ICE_LAKE))
+        .singleElement()
+        .matches(call -> call.has(CpuModels.element(ICE_LAKE)));
   }
 
   @Test
@@ -48,53 +49,8 @@ final class CpuModelCheckTest implements StorageHost {
     assertThat(models()).containsExactly("Westmere");
   }
 
-  @Override
-  public CommandOutcome run(Command command, Duration timeout) {
-    List<String> words = command.arguments();
-    if (words.getLast().startsWith("'capabilities'")) {
-      return new CommandOutcome.Exited(
-          0, "<capabilities/>\n=end-of-query==end-of-query=", Duration.ZERO);
-    }
-    if (!words.contains("hypervisor-cpu-compare")) {
-      return new CommandOutcome.Exited(
-          0, words.contains("domcapabilities") ? CAPABILITIES : "", Duration.ZERO);
-    }
-    String cpu = words.stream().filter(word -> word.startsWith("<cpu")).findFirst().orElseThrow();
-    boolean fits =
-        !cpu.contains(ICE_LAKE) || cpu.contains("policy='disable' name='" + missingFeature + "'");
-    if (fits) {
-      accepted.add(cpu);
-    }
-    return new CommandOutcome.Exited(fits ? 0 : 1, "", Duration.ZERO);
-  }
-
-  @Override
-  public Optional<String> read(String path) {
-    return Optional.empty();
-  }
-
-  @Override
-  public List<String> list(String directory) {
-    return List.of();
-  }
-
-  @Override
-  public boolean hasProgram(String program) {
-    return true;
-  }
-
-  @Override
-  public String fenceHandler() {
-    return "";
-  }
-
-  @Override
-  public void write(String path, String text) {
-    throw new AssertionError("wrote " + path);
-  }
-
-  @Override
-  public void delete(String path) {
-    throw new AssertionError("deleted " + path);
+  @AfterEach
+  void noFileWasChanged() {
+    assertThat(host.paths(PathUse.WRITE, PathUse.DELETE)).isEmpty();
   }
 }

@@ -2,25 +2,29 @@ package ha.vm.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.agents.command.Command;
-import ha.agents.command.CommandOutcome;
 import ha.agents.guest.ConfiguredVm;
 import ha.api.job.VmMessages.GuestCounters;
 import ha.api.job.VmMessages.GuestReport;
 import ha.model.ResourceId;
 import ha.model.yaml.YamlReader;
-import ha.storage.host.StorageHost;
+import ha.storage.simulated.SimulatedHost;
+import ha.storage.simulated.SimulatedHost.PathUse;
+import ha.vm.simulated.SimulatedDomain;
+import ha.vm.simulated.SimulatedLibvirt;
+import ha.vm.simulated.SimulatedXen;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A host with one guest of libvirt and one of Xen, which have the same MAC address. */
-final class GuestInspectorTest implements StorageHost {
+final class GuestInspectorTest {
   private static final String YAML =
       """
       cluster: {name: test, fencing: false}
@@ -39,25 +43,6 @@ final class GuestInspectorTest implements StorageHost {
               name = "mail"
               vif = ["bridge=br0,mac=52:54:00:ab:00:01"]
       """;
-  private static final String STATS =
-      """
-      Domain: 'web'
-        cpu.time=2500000000
-        balloon.rss=1024
-        vcpu.current=2
-        net.0.rx.bytes=7
-        net.0.tx.bytes=8
-        block.0.rd.bytes=100
-        block.0.wr.bytes=10
-        block.1.rd.bytes=200
-
-      """;
-  private static final String XL_LIST =
-      """
-      Name                                        ID   Mem VCPUs\tState\tTime(s)
-      Domain-0                                     0  1024     2     r-----      99.0
-      mail                                         3   512     2     -b----      12.5
-      """;
   private static final String ARP =
       """
       IP address       HW type     Flags       HW address            Mask     Device
@@ -66,27 +51,42 @@ final class GuestInspectorTest implements StorageHost {
       10.0.0.50        0x1         0x2         52:54:00:ab:00:01     *        br0
       """;
 
-  private Optional<String> agentAnswer = Optional.empty();
+  private final SimulatedHost host = new SimulatedHost();
+
+  GuestInspectorTest() {
+    SimulatedDomain web = new SimulatedDomain(1, "web");
+    web.hasAgent = false;
+    web.cpuTime = Duration.ofMillis(2500);
+    web.counters.putAll(Map.of("balloon.rss", 1024L, "net.0.rx.bytes", 7L, "net.0.tx.bytes", 8L));
+    web.counters.putAll(
+        Map.of("block.0.rd.bytes", 100L, "block.0.wr.bytes", 10L, "block.1.rd.bytes", 200L));
+    SimulatedLibvirt.installOn(host, web);
+    SimulatedDomain mail = new SimulatedDomain(3, "mail");
+    mail.cpuTime = Duration.ofMillis(12_500);
+    SimulatedXen.installOn(host, mail);
+    host.files.contents.put("/proc/net/arp", ARP);
+  }
 
   private GuestReport inspect(String vm) throws Exception {
     var definitions = YamlReader.definitionsIn("test.yaml", YAML).orElseThrow();
     return new GuestInspector(
-            this, ConfiguredVm.named(definitions, new ResourceId(vm)).orElseThrow())
+            host, ConfiguredVm.named(definitions, new ResourceId(vm)).orElseThrow())
         .inspect();
   }
 
   private void agentReports(List<String> addresses) {
-    agentAnswer =
-        Optional.of(
-            """
-            {"return":[{"name":"docker0","hardware-address":"02:42:00:00:00:01",
-            "ip-addresses":[{"ip-address-type":"ipv4","ip-address":"172.17.0.1","prefix":16}]},
-            {"name":"eth0","hardware-address":"52:54:00:ab:00:01","ip-addresses":[%s]},{"name":"tun0"}]}
-            """
-                .formatted(
-                    addresses.stream()
-                        .map("{\"ip-address\":\"%s\"}"::formatted)
-                        .collect(Collectors.joining(","))));
+    host.answer(
+        "qemu-agent-command",
+        0,
+        """
+        {"return":[{"name":"docker0","hardware-address":"02:42:00:00:00:01",
+        "ip-addresses":[{"ip-address-type":"ipv4","ip-address":"172.17.0.1","prefix":16}]},
+        {"name":"eth0","hardware-address":"52:54:00:ab:00:01","ip-addresses":[%s]},{"name":"tun0"}]}
+        """
+            .formatted(
+                addresses.stream()
+                    .map("{\"ip-address\":\"%s\"}"::formatted)
+                    .collect(Collectors.joining(","))));
   }
 
   @Test
@@ -103,7 +103,9 @@ final class GuestInspectorTest implements StorageHost {
   @ParameterizedTest
   @ValueSource(strings = {"", "{}", "{\"return\":[null,{\"ip-addresses\":[null]}]}", "[1"})
   void arpTableReplacesAMissingOrBrokenAgent(String answer) throws Exception {
-    agentAnswer = Optional.of(answer).filter(text -> !text.isEmpty());
+    if (!answer.isEmpty()) {
+      host.answer("qemu-agent-command", 0, answer);
+    }
     GuestReport report = inspect("web");
     assertThat(report.addresses()).containsExactly("10.0.0.50");
     assertThat(report.fromAgent()).isFalse();
@@ -132,45 +134,8 @@ final class GuestInspectorTest implements StorageHost {
     assertThat(report.addresses()).containsExactly("10.0.0.50");
   }
 
-  @Override
-  public CommandOutcome run(Command command, Duration timeout) {
-    List<String> words = command.arguments();
-    if (words.contains("qemu-agent-command")) {
-      return new CommandOutcome.Exited(
-          agentAnswer.isPresent() ? 0 : 1,
-          agentAnswer.orElse("error: Guest agent is not responding"),
-          Duration.ZERO);
-    }
-    return new CommandOutcome.Exited(0, words.contains("xl") ? XL_LIST : STATS, Duration.ZERO);
-  }
-
-  @Override
-  public Optional<String> read(String path) {
-    return Optional.of(ARP).filter(_ -> path.equals("/proc/net/arp"));
-  }
-
-  @Override
-  public List<String> list(String directory) {
-    return List.of();
-  }
-
-  @Override
-  public boolean hasProgram(String program) {
-    return true;
-  }
-
-  @Override
-  public String fenceHandler() {
-    return "";
-  }
-
-  @Override
-  public void write(String path, String text) {
-    throw new AssertionError("wrote " + path);
-  }
-
-  @Override
-  public void delete(String path) {
-    throw new AssertionError("deleted " + path);
+  @AfterEach
+  void noFileWasChanged() {
+    assertThat(host.paths(PathUse.WRITE, PathUse.DELETE)).isEmpty();
   }
 }

@@ -3,12 +3,11 @@ package ha.vm.host;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ha.agents.command.CommandOutcome;
 import ha.api.job.HostInventory.InventoryQuery;
 import ha.model.NodeName;
-import ha.storage.host.StorageHost;
+import ha.storage.simulated.SimulatedHost;
 import ha.vm.image.ImageFiles;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,19 +20,15 @@ final class NodeInventoryTest {
   @Test
   void anInventoryThatTimesOutStopsItsProgram() {
     AtomicInteger running = new AtomicInteger();
-    InvocationHandler hanging =
-        (_, _, _) -> {
-          running.incrementAndGet();
-          try {
-            return new SynchronousQueue<>().take();
-          } finally {
-            running.decrementAndGet();
-          }
-        };
-    StorageHost host =
-        (StorageHost)
-            Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {StorageHost.class}, hanging);
+    SimulatedHost host = new SimulatedHost();
+    host.intercept((_, _) -> {
+      running.incrementAndGet();
+      try {
+        return new SynchronousQueue<CommandOutcome>().take();
+      } finally {
+        running.decrementAndGet();
+      }
+    });
     InventoryQuery query = new InventoryQuery(Optional.empty(), Optional.empty(), Optional.empty());
 
     assertThatThrownBy(() ->

@@ -2,7 +2,6 @@ package ha.vm.reboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.agents.command.CommandOutcome;
 import ha.api.Order;
 import ha.api.OrderAccepted;
 import ha.api.OrderRequest;
@@ -18,7 +17,9 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.yaml.YamlReader;
-import ha.storage.host.StorageHost;
+import ha.storage.simulated.SimulatedDrbd;
+import ha.storage.simulated.SimulatedHost;
+import ha.storage.simulated.SimulatedLvm;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,36 +44,31 @@ final class ResyncWaitTest {
               vms: {web: {disks: {root: {size: 1G}}}, mail: {disks: {root: {size: 1G}}}}
               """)
           .orElseThrow();
-  private static final String STATISTICS =
-      """
-      exists resource name:web-disk role:Primary suspended:no
-      exists connection name:web-disk connection:Connected role:Secondary congested:no
-      exists device name:web-disk volume:0 minor:100 disk:UpToDate size:1048576
-      exists peer-device name:web-disk volume:0 replication:SyncSource peer-disk:Inconsistent resync-suspended:no out-of-sync:KIB
-      exists -
-      """;
 
   private final VirtualTasks daemon = new VirtualTasks();
   private final List<ResourceId> moved = new ArrayList<>();
   private List<String> roles = List.of("Primary", "Secondary");
-  private long outOfSync = 1_000_000;
+  private final SimulatedHost host = new SimulatedHost();
+  private final SimulatedDrbd.Minor disk;
   private List<PlanSummary.Downtime> downtime =
       List.of(new PlanSummary.Downtime(WEB, Duration.ZERO));
   private final ResyncWait wait =
-      new ResyncWait(
-          ALICE,
-          answering(
-              StorageHost.class,
-              _ ->
-                  new CommandOutcome.Exited(
-                      0, STATISTICS.replace("KIB", Long.toString(outOfSync)), Duration.ZERO)),
-          daemon.tasks,
-          answering(ClusterApi.class, this::answer));
+      new ResyncWait(ALICE, host, daemon.tasks, answering(ClusterApi.class, this::answer));
+
+  ResyncWaitTest() {
+    host.drbd.load("8.4.11");
+    SimulatedDrbd.Resource replica = host.drbd.up("web-disk");
+    replica.primary = true;
+    SimulatedLvm.Group group = host.lvm.addGroup("ha", "/dev/sda", 2L << 30);
+    disk = replica.attach(100, host.lvm.addVolume(group, "web-disk", 2L << 30), 1 << 30);
+    disk.syncSource = true;
+    disk.outOfSyncKib = 1_000_000;
+  }
 
   @Test
   void waitsWhileTheResyncAdvancesAndMigratesTheOtherVmsMeanwhile() throws InterruptedException {
     publish();
-    for (int minute = 0; minute < 5; minute++, outOfSync--) {
+    for (int minute = 0; minute < 5; minute++, disk.outOfSyncKib--) {
       assertThat(wait.continues()).isTrue();
       daemon.pass(Duration.ofMinutes(1));
     }

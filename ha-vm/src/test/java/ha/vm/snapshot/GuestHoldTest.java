@@ -3,7 +3,6 @@ package ha.vm.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -12,23 +11,29 @@ import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.VolumeSnapshot.SnapshotConsistency;
-import ha.storage.host.StorageHost;
+import ha.storage.simulated.SimulatedHost;
+import ha.vm.simulated.SimulatedDomain;
+import ha.vm.simulated.SimulatedLibvirt;
+import ha.vm.simulated.SimulatedXen;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** A guest is thawed and resumed whatever happens. */
 final class GuestHoldTest {
   private static final ResourceId DISK = new ResourceId("web-disk");
+  private static final String NO_ANSWER =
+      "error: Guest agent is not responding: Guest agent not available for now";
 
-  private final GuestHost host = new GuestHost();
+  private final SimulatedHost host = new SimulatedHost();
+  private final SimulatedDomain guest = new SimulatedDomain(7, "web");
+  private final List<String> actions = new ArrayList<>();
+  private int callsUntilCrash = -1;
   private MonoTime now = new MonoTime(1234);
   private final GuestHold hold = new GuestHold(host, DISK, () -> now);
   private final SnapshotKeeper keeper = new SnapshotKeeper(host, new NodeName("alice"), () -> now);
@@ -38,92 +43,20 @@ final class GuestHoldTest {
     private static final long serialVersionUID = 1;
   }
 
-  private static final class GuestHost implements StorageHost {
-    final Map<String, String> files = new TreeMap<>();
-    final List<String> actions = new ArrayList<>();
-    final Set<String> failing = new HashSet<>();
-    List<String> timer = List.of();
-    int id = 7;
-    int callsUntilCrash = -1;
-    boolean frozen;
-    boolean paused;
-
-    @Override
-    public CommandOutcome run(Command command, Duration timeout) {
-      CommandOutcome outcome = answer(command.arguments());
+  GuestHoldTest() {
+    SimulatedLibvirt.installOn(host, new SimulatedDomain(3, "web2"), guest);
+    SimulatedXen.installOn(host, guest);
+    host.intercept((call, command) -> {
+      if (!call.has("list") && !call.has("systemd-run")) {
+        assertThat(call.words()).contains(Integer.toString(guest.id));
+        actions.add(call.verb());
+      }
+      CommandOutcome outcome = command.run();
       if (callsUntilCrash-- == 0) {
         throw new DaemonDied();
       }
       return outcome;
-    }
-
-    private CommandOutcome answer(List<String> words) {
-      if (words.getFirst().equals("systemd-run")) {
-        timer = words;
-        return exited(0, "");
-      }
-      String verb =
-          words.stream().skip(1).filter(word -> !word.startsWith("-")).findFirst().orElseThrow();
-      if (verb.equals("list")) {
-        return exited(
-            0,
-            words.getFirst().equals("xl")
-                ? "Name   ID   Mem VCPUs\tState\tTime(s)\n"
-                    + "Domain-0   0   750   4   r-----   11794.3\n"
-                    + "web   %d   96   1   %s   32.9\n".formatted(id, paused ? "--p---" : "-b----")
-                : " 3   web2   running\n %d   web    %s\n"
-                    .formatted(id, paused ? "paused" : "running"));
-      }
-      assertThat(words).contains(Integer.toString(id));
-      actions.add(verb);
-      boolean wasFrozen = frozen;
-      // A guest may complete a freeze for which the host has stopped waiting.
-      frozen |= verb.equals("domfsfreeze");
-      if (failing.contains(verb) || (paused && verb.startsWith("domfs"))) {
-        return exited(1, "error: Guest agent is not responding: Guest agent not available for now");
-      }
-      frozen &= !verb.equals("domfsthaw");
-      paused =
-          List.of("suspend", "pause").contains(verb)
-              || (paused && !List.of("resume", "unpause").contains(verb));
-      return exited(
-          0,
-          verb.equals("domfsthaw") ? "Thawed %d filesystem(s)\n".formatted(wasFrozen ? 2 : 0) : "");
-    }
-
-    private static CommandOutcome exited(int code, String output) {
-      return new CommandOutcome.Exited(code, output, Duration.ZERO);
-    }
-
-    @Override
-    public Optional<String> read(String path) {
-      return Optional.ofNullable(files.get(path));
-    }
-
-    @Override
-    public void write(String path, String text) {
-      files.put(path, text);
-    }
-
-    @Override
-    public void delete(String path) {
-      files.remove(path);
-    }
-
-    @Override
-    public List<String> list(String directory) {
-      return files.keySet().stream().map(path -> path.substring(directory.length() + 1)).toList();
-    }
-
-    @Override
-    public boolean hasProgram(String program) {
-      return true;
-    }
-
-    @Override
-    public String fenceHandler() {
-      return "";
-    }
+    });
   }
 
   @Test
@@ -135,7 +68,7 @@ final class GuestHoldTest {
 
     assertThat(thawed.consistency()).isEqualTo(SnapshotConsistency.FROZEN);
     assertThat(thawed.held()).hasSeconds(2);
-    assertThat(host.actions)
+    assertThat(actions)
         .containsExactly("qemu-agent-command", "domfsfreeze", "suspend", "resume", "domfsthaw");
     assertReleased();
   }
@@ -144,7 +77,7 @@ final class GuestHoldTest {
   void theNextDaemonReleasesTheGuestAfterACrashAtAnyCommand() throws Exception {
     int crashes = 0;
     while (true) {
-      host.callsUntilCrash = crashes;
+      callsUntilCrash = crashes;
       try {
         hold.finish("a", hold.hold("a", vm(Map.of()), true).orElseThrow());
         break;
@@ -174,24 +107,33 @@ final class GuestHoldTest {
   void aTimerOutsideTheDaemonReleasesOnlyThisHold() throws Exception {
     hold.hold("a", vm(Map.of()), true);
 
-    assertThat(host.timer).contains("--on-active=50");
-    assertThat(host.timer.getLast())
+    List<String> timer =
+        host.commands().stream().filter(call -> call.has("systemd-run")).toList().getLast().words();
+    assertThat(timer).contains("--on-active=50");
+    assertThat(timer.getLast())
         .isEqualTo(
             "if grep -qs 1234 /run/ha-snapshots/web-disk.guest; then virsh --connect=qemu:///system"
                 + " resume 7; virsh --connect=qemu:///system domfsthaw 7; fi");
-    assertThat(host.files.get("/run/ha-snapshots/web-disk.guest")).contains("1234");
+    assertThat(host.files.contents.get("/run/ha-snapshots/web-disk.guest")).contains("1234");
   }
 
   @Test
   void aHangingFreezeGivesACrashConsistentSnapshotAndIsThawedLater() throws Exception {
-    host.failing.addAll(List.of("domfsfreeze", "domfsthaw"));
+    // A guest may complete a freeze for which the host has stopped waiting.
+    host.intercept((call, command) -> {
+      CommandOutcome outcome = command.run();
+      return call.has("domfsfreeze")
+          ? new CommandOutcome.Exited(1, NO_ANSWER, Duration.ZERO)
+          : outcome;
+    });
+    Runnable repairAgent = host.answer("domfsthaw", 1, NO_ANSWER);
     SnapshotConsistency held = hold.hold("a", vm(Map.of()), true).orElseThrow();
     assertThat(hold.finish("a", held).consistency())
         .isEqualTo(SnapshotConsistency.CRASH_CONSISTENT);
     assertThat(keeper.releaseOverdueGuests()).isTrue();
-    assertThat(host.paused).isFalse();
+    assertThat(guest.paused).isFalse();
 
-    host.failing.clear();
+    repairAgent.run();
     assertThat(keeper.releaseOverdueGuests()).isFalse();
     assertReleased();
   }
@@ -199,7 +141,7 @@ final class GuestHoldTest {
   @Test
   void aFailedThawFailsTheJob() throws Exception {
     hold.hold("a", vm(Map.of()), false);
-    host.failing.add("domfsthaw");
+    host.answer("domfsthaw", 1, NO_ANSWER);
 
     assertThatThrownBy(() -> hold.finish("a", SnapshotConsistency.FROZEN))
         .isInstanceOf(IOException.class)
@@ -209,7 +151,7 @@ final class GuestHoldTest {
   @Test
   void aGuestThatHasThawedItselfIsCrashConsistent() throws Exception {
     hold.hold("a", vm(Map.of()), false);
-    host.frozen = false;
+    guest.frozen = false;
 
     assertThat(hold.finish("a", SnapshotConsistency.FROZEN).consistency())
         .isEqualTo(SnapshotConsistency.CRASH_CONSISTENT);
@@ -218,11 +160,11 @@ final class GuestHoldTest {
   @Test
   void doesNotFreezeWithoutAnAgentOrIfTheVmForbidsIt() throws Exception {
     hold.finish("a", hold.hold("a", vm(Map.of("freeze", "false")), false).orElseThrow());
-    assertThat(host.actions).isEmpty();
+    assertThat(actions).isEmpty();
 
-    host.failing.add("qemu-agent-command");
+    guest.hasAgent = false;
     hold.finish("b", hold.hold("b", vm(Map.of()), false).orElseThrow());
-    assertThat(host.actions).containsExactly("qemu-agent-command");
+    assertThat(actions).containsExactly("qemu-agent-command");
     assertReleased();
   }
 
@@ -231,28 +173,28 @@ final class GuestHoldTest {
     SnapshotConsistency held = hold.hold("a", vm(Map.of("hypervisor", "xen")), true).orElseThrow();
     assertThat(hold.finish("a", held).consistency())
         .isEqualTo(SnapshotConsistency.CRASH_CONSISTENT);
-    assertThat(host.actions).containsExactly("pause", "unpause");
+    assertThat(actions).containsExactly("pause", "unpause");
     assertReleased();
   }
 
   @Test
   void resumesNeitherAnAdministratorsPauseNorAnotherRunOfTheVm() throws Exception {
-    host.paused = true;
+    guest.paused = true;
     hold.finish("a", hold.hold("a", vm(Map.of()), true).orElseThrow());
-    assertThat(host.actions).isEmpty();
+    assertThat(actions).isEmpty();
 
-    host.paused = false;
+    guest.paused = false;
     hold.hold("b", vm(Map.of()), true);
-    host.id++;
+    guest.id++;
     keeper.recover();
-    assertThat(host.paused).isTrue();
-    assertThat(host.files).isEmpty();
+    assertThat(guest.paused).isTrue();
+    assertThat(host.files.contents).isEmpty();
   }
 
   private void assertReleased() {
-    assertThat(host.frozen).as("frozen").isFalse();
-    assertThat(host.paused).as("paused").isFalse();
-    assertThat(host.files).isEmpty();
+    assertThat(guest.frozen).as("frozen").isFalse();
+    assertThat(guest.paused).as("paused").isFalse();
+    assertThat(host.files.contents).isEmpty();
   }
 
   private static VmRecord vm(Map<String, String> values) {

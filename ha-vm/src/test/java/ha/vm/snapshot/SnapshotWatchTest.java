@@ -2,8 +2,6 @@ package ha.vm.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.agents.command.Command;
-import ha.agents.command.CommandOutcome;
 import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.VirtualTasks;
 import ha.model.NodeName;
@@ -16,14 +14,16 @@ import ha.model.ledger.Position;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.yaml.YamlReader;
-import ha.storage.host.StorageHost;
+import ha.storage.simulated.SimulatedHost;
+import ha.storage.simulated.SimulatedLvm;
+import ha.storage.simulated.SimulatedLvm.LogicalVolume;
+import ha.storage.simulated.ToolCall;
+import ha.vm.simulated.SimulatedDomain;
+import ha.vm.simulated.SimulatedLibvirt;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class SnapshotWatchTest {
@@ -49,47 +49,48 @@ class SnapshotWatchTest {
       YamlReader.definitionsIn(
               "test", "cluster: {name: test, fencing: false}\nnodes: {alice: {links: [10.0.0.1]}}")
           .orElseThrow();
-  private static final String FORGOTTEN =
-      """
-      {"vg_name": "ha", "lv_name": "web_hasnap_1", "origin": "web", "lv_attr": "sri-a-s---",
-       "lv_tags": "ha.snapshot-of=id,ha.snapshot=1"}
-      """;
+  private static final long BYTES = 4 << 20;
+  private static final List<String> TAGS = List.of("ha.snapshot-of=id", "ha.snapshot=1");
 
-  private final List<String> commands = new ArrayList<>();
-  private final Map<String, String> files = new TreeMap<>();
-  private String rows = "";
+  private final SimulatedHost host = new SimulatedHost();
+  private final SimulatedLvm.Group group = host.lvm.addGroup("ha", "/dev/sda", 1 << 30);
+  private final LogicalVolume origin = host.lvm.addVolume(group, "web", BYTES);
   private final VirtualTasks daemon = new VirtualTasks();
 
   SnapshotWatchTest() {
-    SnapshotKeeper keeper = new SnapshotKeeper(new LvmHost(), ALICE, daemon.tasks::now);
+    SnapshotKeeper keeper = new SnapshotKeeper(host, ALICE, daemon.tasks::now);
     var _ = new SnapshotWatch(ALICE, keeper, daemon.tasks, _ -> {});
   }
 
   @Test
   void deletesNothingAfterTheLeaseHasExpired() {
-    rows = FORGOTTEN;
+    host.lvm.addSnapshot(origin, "web_hasnap_1", BYTES).tags.addAll(TAGS);
     daemon.lease = false;
     tick(true);
-    assertThat(commands).contains("lvs").doesNotContain("lvremove");
+    assertThat(commands()).contains("lvs").doesNotContain("lvremove");
   }
 
   @Test
   void deletesAForgottenSnapshotOnlyWithARecentStateAndThenStartsNoMorePrograms() {
-    rows = FORGOTTEN;
+    host.lvm.addSnapshot(origin, "web_hasnap_1", BYTES).tags.addAll(TAGS);
     tick(false);
-    assertThat(commands).doesNotContain("lvremove");
+    assertThat(commands()).doesNotContain("lvremove");
     tick(true);
-    assertThat(commands).contains("lvremove");
+    assertThat(commands()).contains("lvremove");
     tick(true);
-    commands.clear();
+    host.clearCommands();
     tick(true);
-    assertThat(commands).isEmpty();
+    assertThat(commands()).isEmpty();
   }
 
   @Test
   void undoesTheWorkOfACrashedDaemonWithoutALeader() {
-    files.put("/run/ha-snapshots/ha=web.lvm", "ha/web");
-    files.put(
+    SimulatedDomain guest = new SimulatedDomain(7, "web");
+    guest.frozen = true;
+    guest.paused = true;
+    SimulatedLibvirt.installOn(host, guest);
+    host.write("/run/ha-snapshots/ha=web.lvm", "ha/web");
+    host.write(
         "/run/ha-snapshots/web.guest",
         """
         {"snapshot": "1", "sinceNanos": 0, "vm": "web", "xen": false, "domain": 7, "frozen": true,
@@ -109,23 +110,23 @@ class SnapshotWatchTest {
             List.of()));
     daemon.scheduler.runDue();
 
-    assertThat(commands).containsExactly("lvchange", "list", "resume", "domfsthaw");
-    assertThat(files).isEmpty();
+    assertThat(commands()).containsExactly("lvchange", "list", "resume", "domfsthaw");
+    assertThat(host.files.contents).isEmpty();
   }
 
   /** lvcreate first makes an ordinary logical volume, and then turns it into a snapshot. */
   @Test
   void deletesWhatAnInterruptedCreationHasLeft() {
-    rows = FORGOTTEN.replace("\"web\"", "\"\"").replace("sri-a-s---", "-wi-a-----");
+    host.lvm.addVolume(group, "web_hasnap_1", BYTES).tags.addAll(TAGS);
     tick(true);
-    assertThat(commands).contains("lvremove");
+    assertThat(commands()).contains("lvremove");
   }
 
   @Test
   void keepsAnOrdinaryVolumeThatHasOnlyTheTagsOfASnapshot() {
-    rows = FORGOTTEN.replace("\"web\"", "\"\"").replace("web_hasnap_1", "web");
+    origin.tags.addAll(TAGS);
     tick(true);
-    assertThat(commands).contains("lvs").doesNotContain("lvremove");
+    assertThat(commands()).contains("lvs").doesNotContain("lvremove");
   }
 
   private void tick(boolean mayDelete) {
@@ -133,50 +134,7 @@ class SnapshotWatchTest {
     daemon.pass(Duration.ofMinutes(1));
   }
 
-  private final class LvmHost implements StorageHost {
-    @Override
-    public CommandOutcome run(Command command, Duration timeout) {
-      String verb =
-          command.arguments().stream()
-              .skip(1)
-              .filter(word -> !word.startsWith("-"))
-              .findFirst()
-              .orElseThrow();
-      commands.add(verb);
-      rows = verb.equals("lvremove") ? "" : rows;
-      String output =
-          verb.equals("list") ? " 7   web   paused\n" : "{\"report\": [{\"lv\": [" + rows + "]}]}";
-      return new CommandOutcome.Exited(0, output, Duration.ZERO);
-    }
-
-    @Override
-    public Optional<String> read(String path) {
-      return Optional.ofNullable(files.get(path));
-    }
-
-    @Override
-    public void write(String path, String text) {
-      files.put(path, text);
-    }
-
-    @Override
-    public void delete(String path) {
-      files.remove(path);
-    }
-
-    @Override
-    public List<String> list(String directory) {
-      return files.keySet().stream().map(path -> path.substring(directory.length() + 1)).toList();
-    }
-
-    @Override
-    public boolean hasProgram(String program) {
-      return true;
-    }
-
-    @Override
-    public String fenceHandler() {
-      return "";
-    }
+  private List<String> commands() {
+    return host.commands().stream().map(ToolCall::verb).toList();
   }
 }

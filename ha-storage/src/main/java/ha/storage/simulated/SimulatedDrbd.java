@@ -1,0 +1,263 @@
+package ha.storage.simulated;
+
+import ha.host.drbd.DrbdDriver;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * One node's view of DRBD. The caller sets the roles and the peer's state. The protocol between two
+ * replicas is the subject of the model in {@code ha-simulation}.
+ */
+public final class SimulatedDrbd implements SimulatedTool {
+  /** A resource that is up. It starts as a Secondary that is in sync with its peer. */
+  public static final class Resource {
+    public boolean primary;
+    public boolean peerPrimary;
+    public boolean connected = true;
+    public long generation = 0x1111111111111111L;
+    private final List<Minor> minors = new ArrayList<>();
+
+    private Resource() {}
+
+    /** Adds the next volume, which uses the first {@code bytes} of {@code backing}. */
+    public Minor attach(int number, SimulatedLvm.LogicalVolume backing, long bytes) {
+      backing.attached = true;
+      minors.add(new Minor(this, number, backing, bytes));
+      return minors.getLast();
+    }
+  }
+
+  /** The device of one volume. */
+  public static final class Minor implements SimulatedBlockDevice {
+    /** Can be replaced with the data of a logical volume on another host. */
+    public SparseBlocks peerData;
+
+    public long outOfSyncKib;
+
+    /** True while the peer is the target of a resynchronization. */
+    public boolean syncSource;
+
+    private final Resource resource;
+    private final int number;
+    private final SimulatedLvm.LogicalVolume backing;
+    private final long bytes;
+    private long writtenKib;
+
+    private Minor(Resource resource, int number, SimulatedLvm.LogicalVolume backing, long bytes) {
+      this.resource = resource;
+      this.number = number;
+      this.backing = backing;
+      this.bytes = bytes;
+      peerData = backing.data.copy();
+    }
+
+    @Override
+    public long bytes() {
+      return bytes;
+    }
+
+    @Override
+    public byte[] read(long position, int length) {
+      return backing.data.read(position, length);
+    }
+
+    @Override
+    public void write(long position, byte[] data) {
+      long kib = Math.ceilDiv(data.length, 1024);
+      backing.data.write(position, data);
+      writtenKib += kib;
+      if (resource.connected) {
+        peerData.write(position, data);
+      } else {
+        outOfSyncKib += kib;
+        syncSource = true;
+      }
+    }
+
+    private void resync() {
+      if (syncSource || resource.primary) {
+        peerData.resyncFrom(backing.data);
+      } else {
+        backing.data.resyncFrom(peerData);
+      }
+      syncSource = false;
+      outOfSyncKib = 0;
+    }
+  }
+
+  private final SimulatedFiles files;
+  private final SortedMap<String, Resource> resources = new TreeMap<>();
+  private boolean drbd9;
+
+  SimulatedDrbd(SimulatedFiles files) {
+    this.files = files;
+  }
+
+  /** Loads a version of the kernel module, such as "8.4.11". */
+  public void load(String version) {
+    drbd9 = version.startsWith("9.");
+    files.contents.put(
+        "/proc/drbd", "version: " + version + (drbd9 ? "\n" : " (api:1/proto:86-101)\n"));
+  }
+
+  public Resource up(String name) {
+    return resources.computeIfAbsent(name, _ -> new Resource());
+  }
+
+  SimulatedBlockDevice open(String path) throws IOException {
+    Minor minor =
+        resources.values().stream()
+            .flatMap(resource -> resource.minors.stream())
+            .filter(one -> path.equals("/dev/drbd" + one.number))
+            .findFirst()
+            .orElseThrow(() -> new NoSuchFileException(path));
+    if (!minor.resource.primary) {
+      throw new IOException(path + ": Wrong medium type");
+    }
+    return minor;
+  }
+
+  @Override
+  public String run(ToolCall call) throws ToolFailure {
+    switch (call.program() + " " + call.verb()) {
+      case "drbdsetup events2" -> {
+        return events(call);
+      }
+      case "drbdadm dump" -> {
+        return configuration(call.operands().getLast());
+      }
+      case "drbdadm get-gi" -> {
+        return "%016X:0000000000000000:0000000000000004:0000000000000000:1:1:1:1:0:0:0\n"
+            .formatted(resource(call).generation);
+      }
+      case "drbdadm disconnect" -> resource(call).connected = false;
+      case "drbdadm connect" -> connect(resource(call));
+      case "drbdadm invalidate" -> invalidate(call);
+      default -> throw call.unknown();
+    }
+    return "";
+  }
+
+  private void connect(Resource resource) {
+    resource.connected = true;
+    for (Minor minor : resource.minors) {
+      // DRBD 9 clears the marks of a verification without a copy.
+      if (minor.syncSource || (!drbd9 && minor.outOfSyncKib > 0)) {
+        minor.resync();
+      }
+      minor.outOfSyncKib = 0;
+    }
+  }
+
+  private void invalidate(ToolCall call) {
+    Resource resource = resource(call);
+    if (!drbd9 || !call.has("--reset-bitmap=no") || resource.primary || !resource.connected) {
+      throw call.unknown();
+    }
+    String[] target = call.last().split("/", 2);
+    List<Minor> minors =
+        target.length == 1
+            ? resource.minors
+            : List.of(resource.minors.get(Integer.parseInt(target[1])));
+    minors.stream().filter(minor -> minor.outOfSyncKib > 0).forEach(Minor::resync);
+  }
+
+  private Resource resource(ToolCall call) {
+    return Optional.ofNullable(resources.get(call.last().split("/", 2)[0]))
+        .orElseThrow(call::unknown);
+  }
+
+  private String configuration(String name) throws ToolFailure {
+    boolean all = name.equals(DrbdDriver.ALL);
+    Pattern section =
+        Pattern.compile("(?m)^resource \"?" + (all ? "\\S+" : Pattern.quote(name)) + "\"? ");
+    List<String> found =
+        files.below("/etc/drbd.d").values().stream().filter(section.asPredicate()).toList();
+    if (found.isEmpty()) {
+      throw new ToolFailure(
+          1,
+          all
+              ? "no resources defined!"
+              : "'" + name + "' not defined in your config (for this host).");
+    }
+    return String.join("\n", found);
+  }
+
+  private String events(ToolCall call) {
+    if (!call.has("--now") || !call.has("--statistics")) {
+      throw call.unknown();
+    }
+    List<String> lines = new ArrayList<>();
+    resources.forEach((name, resource) -> {
+      if (call.has(DrbdDriver.ALL) || call.has(name)) {
+        lines.addAll(state("name:" + name, resource));
+      }
+    });
+    lines.add("-");
+    return lines.stream().map(line -> "exists " + line + "\n").collect(Collectors.joining());
+  }
+
+  private List<String> state(String name, Resource resource) {
+    String peer = name + " peer-node-id:0" + (resource.connected || drbd9 ? " conn-name:peer" : "");
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "resource %s role:%s suspended:no%s write-ordering:flush%s"
+            .formatted(
+                name,
+                role(resource.primary),
+                since9(" force-io-failures:no"),
+                since9(
+                    " may_promote:%s promotion_score:10102"
+                        .formatted(resource.primary || resource.peerPrimary ? "no" : "yes"))));
+    lines.add(
+        "connection %s connection:%s role:%s congested:no%s"
+            .formatted(
+                peer,
+                resource.connected ? "Connected" : "StandAlone",
+                resource.connected ? role(resource.peerPrimary) : "Unknown",
+                since9(" ap-in-flight:0 rs-in-flight:0")));
+    for (Minor minor : resource.minors) {
+      lines.add(
+          "device %s volume:%d minor:%d%s disk:UpToDate%s size:%d read:0 written:%d"
+                  .formatted(
+                      name,
+                      resource.minors.indexOf(minor),
+                      minor.number,
+                      since9(" backing_dev:" + minor.backing.path()),
+                      since9(" client:no quorum:yes"),
+                      minor.bytes / 1024,
+                      minor.writtenKib)
+              + " al-writes:0 bm-writes:0 upper-pending:0 lower-pending:0 al-suspended:no"
+              + " blocked:no");
+    }
+    for (Minor minor : resource.minors) {
+      String replication =
+          minor.syncSource ? "SyncSource peer-disk:Inconsistent" : "Established peer-disk:UpToDate";
+      lines.add(
+          "peer-device %s volume:%d replication:%s%s resync-suspended:no"
+                  .formatted(
+                      peer,
+                      resource.minors.indexOf(minor),
+                      resource.connected ? replication : "Off peer-disk:DUnknown",
+                      since9(" peer-client:no"))
+              + " received:0 sent:0 out-of-sync:%d pending:0 unacked:0"
+                  .formatted(minor.outOfSyncKib));
+    }
+    return lines;
+  }
+
+  private String since9(String fields) {
+    return drbd9 ? fields : "";
+  }
+
+  private static String role(boolean primary) {
+    return primary ? "Primary" : "Secondary";
+  }
+}

@@ -1,0 +1,78 @@
+package ha.storage.simulated;
+
+import ha.storage.host.DiskOverwrite;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * The contents of a disk. Only written chunks use memory. Thread-safe, so that hosts can share it.
+ */
+public final class SparseBlocks implements SimulatedBlockDevice {
+  private static final int CHUNK = DiskOverwrite.CHUNK_BYTES;
+  private static final byte[] ZEROS = new byte[CHUNK];
+
+  /** A write replaces a chunk's array, so that copies can share the others. */
+  private final Map<Long, byte[]> chunks = new ConcurrentHashMap<>();
+
+  private final long bytes;
+
+  SparseBlocks(long bytes) {
+    this.bytes = bytes;
+  }
+
+  @Override
+  public long bytes() {
+    return bytes;
+  }
+
+  @Override
+  public byte[] read(long position, int length) {
+    ByteBuffer data = ByteBuffer.allocate(length);
+    while (data.hasRemaining()) {
+      long at = position + data.position();
+      int offset = (int) (at % CHUNK);
+      data.put(chunk(at / CHUNK), offset, Math.min(data.remaining(), CHUNK - offset));
+    }
+    return data.array();
+  }
+
+  @Override
+  public synchronized void write(long position, byte[] data) {
+    for (ByteBuffer rest = ByteBuffer.wrap(data); rest.hasRemaining(); ) {
+      long at = position + rest.position();
+      int offset = (int) (at % CHUNK);
+      byte[] changed = chunk(at / CHUNK).clone();
+      rest.get(changed, offset, Math.min(rest.remaining(), CHUNK - offset));
+      chunks.put(at / CHUNK, changed);
+    }
+  }
+
+  SparseBlocks copy() {
+    SparseBlocks copy = new SparseBlocks(bytes);
+    copy.chunks.putAll(chunks);
+    return copy;
+  }
+
+  /** Writes the chunks that differ. */
+  synchronized void resyncFrom(SparseBlocks source) {
+    Stream.concat(chunks.keySet().stream(), source.chunks.keySet().stream())
+        .filter(index -> !Arrays.equals(chunk(index), source.chunk(index)))
+        .toList()
+        .forEach(index -> write(index * CHUNK, source.chunk(index)));
+  }
+
+  /** Counts whole chunks, even those that were overwritten with the same data. */
+  long bytesWrittenSince(SparseBlocks copy) {
+    return CHUNK
+        * chunks.entrySet().stream()
+            .filter(chunk -> !copy.chunks.entrySet().contains(chunk))
+            .count();
+  }
+
+  private byte[] chunk(long index) {
+    return chunks.getOrDefault(index, ZEROS);
+  }
+}

@@ -1,0 +1,39 @@
+package ha.vm.simulated;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** An active guest of {@link SimulatedLibvirt} or {@link SimulatedXen}. */
+public final class SimulatedDomain {
+  public final String name;
+  public int id;
+  public String uuid;
+  public int cpus = 2;
+  public long memoryMib = 512;
+  public Duration cpuTime = Duration.ZERO;
+  public boolean paused;
+  public boolean frozen;
+  public boolean hasAgent = true;
+
+  /** The host's path by the guest's device name. An empty CD drive has an empty path. */
+  public final SortedMap<String, String> disks = new TreeMap<>();
+
+  /** The bridge by MAC address. */
+  public final SortedMap<String, String> interfaces = new TreeMap<>();
+
+  /** More fields for {@code virsh domstats}, such as {@code net.0.rx.bytes}. */
+  public final SortedMap<String, Long> counters = new TreeMap<>();
+
+  public SimulatedDomain(int id, String name) {
+    this.id = id;
+    this.name = name;
+    uuid = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  boolean hasNameOrId(String word) {
+    return word.equals(name) || word.equals(Integer.toString(id));
+  }
+}

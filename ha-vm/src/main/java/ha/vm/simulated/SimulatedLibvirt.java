@@ -1,0 +1,155 @@
+package ha.vm.simulated;
+
+import ha.host.ToolText;
+import ha.host.libvirt.LibvirtDriver;
+import ha.storage.simulated.SimulatedHost;
+import ha.storage.simulated.SimulatedTool;
+import ha.storage.simulated.ToolCall;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The program {@code virsh}, with transient domains. */
+public final class SimulatedLibvirt implements SimulatedTool {
+  /**
+   * A CPU model.
+   *
+   * @param usable as QEMU reports it
+   * @param missingFeatures in libvirt's definition of the model, but not in the host's CPU
+   */
+  public record CpuModel(
+      String name, String vendor, boolean usable, List<String> missingFeatures) {}
+
+  public final List<SimulatedDomain> domains = new ArrayList<>();
+  public final List<CpuModel> cpuModels = new ArrayList<>();
+
+  private SimulatedLibvirt() {}
+
+  public static SimulatedLibvirt installOn(SimulatedHost host, SimulatedDomain... domains) {
+    SimulatedLibvirt libvirt = new SimulatedLibvirt();
+    libvirt.domains.addAll(List.of(domains));
+    host.install(libvirt, LibvirtDriver.PROGRAM);
+    return libvirt;
+  }
+
+  @Override
+  public String run(ToolCall call) throws ToolFailure {
+    if (call.verb().startsWith("'")) {
+      return batch(call);
+    }
+    return switch (call.verb()) {
+      case "echo" -> call.last();
+      case "capabilities" -> "<capabilities/>\n";
+      case "domcapabilities" -> domainCapabilities();
+      case "hypervisor-cpu-compare" -> compareCpu(call.input());
+      case "net-list" -> "";
+      case "list" -> lines(domains, domain -> row(call, domain));
+      case "domstats" ->
+          lines(
+              call.has("--list-active") ? domains : List.of(domain(call)),
+              SimulatedLibvirt::statistics);
+      case "suspend" -> {
+        domain(call).paused = true;
+        yield "Domain '" + call.last() + "' suspended\n";
+      }
+      case "resume" -> {
+        domain(call).paused = false;
+        yield "Domain '" + call.last() + "' resumed\n";
+      }
+      case "qemu-agent-command", "domfsfreeze", "domfsthaw" -> askAgent(call);
+      default -> throw call.unknown();
+    };
+  }
+
+  private String batch(ToolCall call) throws ToolFailure {
+    StringBuilder output = new StringBuilder();
+    for (String command : call.last().replace("'", "").split("; ", -1)) {
+      output.append(
+          run(new ToolCall(List.of((call.program() + " " + command).split(" ", -1)), "")));
+    }
+    return output.toString();
+  }
+
+  private String askAgent(ToolCall call) throws ToolFailure {
+    SimulatedDomain domain = domain(call);
+    if (domain.paused) {
+      throw new ToolFailure(1, "error: Requested operation is not valid: domain is not running");
+    }
+    if (!domain.hasAgent) {
+      throw new ToolFailure(
+          1, "error: Guest agent is not responding: QEMU guest agent is not connected");
+    }
+    if (call.has("domfsfreeze")) {
+      domain.frozen = true;
+      return "Froze 2 filesystem(s)\n";
+    } else if (call.has("domfsthaw")) {
+      int thawed = domain.frozen ? 2 : 0;
+      domain.frozen = false;
+      return "Thawed " + thawed + " filesystem(s)\n";
+    } else if (call.has("{\"execute\":\"guest-ping\"}")) {
+      return "{\"return\":{}}\n";
+    }
+    throw call.unknown();
+  }
+
+  private SimulatedDomain domain(ToolCall call) throws ToolFailure {
+    String name = call.operands().get(1);
+    return domains.stream()
+        .filter(domain -> domain.hasNameOrId(name) || domain.uuid.equals(name))
+        .findFirst()
+        .orElseThrow(() -> new ToolFailure(1, "error: failed to get domain '" + name + "'"));
+  }
+
+  private static String row(ToolCall call, SimulatedDomain domain) {
+    if (call.has("--uuid") || call.has("--persistent")) {
+      throw call.unknown();
+    }
+    return call.has("--name")
+        ? domain.name
+        : " %d   %s   %s".formatted(domain.id, domain.name, domain.paused ? "paused" : "running");
+  }
+
+  private static String statistics(SimulatedDomain domain) {
+    Map<String, Long> fields = new TreeMap<>(domain.counters);
+    fields.put("state.state", domain.paused ? 3L : 1L);
+    fields.put("cpu.time", domain.cpuTime.toNanos());
+    fields.put("vcpu.current", (long) domain.cpus);
+    fields.put("balloon.maximum", domain.memoryMib << 10);
+    return "Domain: '"
+        + domain.name
+        + "'\n"
+        + lines(fields.entrySet(), field -> "  " + field.getKey() + "=" + field.getValue());
+  }
+
+  private String domainCapabilities() {
+    return "<domainCapabilities><machine>pc-q35-7.2</machine><cpu><mode name='custom'>\n"
+        + lines(
+            cpuModels,
+            model ->
+                "<model usable='%s' vendor='%s'>%s</model>"
+                    .formatted(model.usable() ? "yes" : "no", model.vendor(), model.name()))
+        + "</mode></cpu></domainCapabilities>\n";
+  }
+
+  private String compareCpu(String xml) throws ToolFailure {
+    List<String> disabled =
+        ToolText.found(Pattern.compile("policy='disable' name='([^']+)'"), xml).toList();
+    if (cpuModels.stream()
+        .noneMatch(model ->
+            xml.contains(">" + model.name() + "<")
+                && model.usable()
+                && disabled.containsAll(model.missingFeatures()))) {
+      throw new ToolFailure(1, "error: the CPU is incompatible with host CPU");
+    }
+    return "";
+  }
+
+  private static <T> String lines(Collection<T> items, Function<T, String> line) {
+    return items.stream().map(item -> line.apply(item) + "\n").collect(Collectors.joining());
+  }
+}
