@@ -24,6 +24,7 @@ import ha.storage.plan.KnownVolumes;
 import ha.storage.plan.Preflight;
 import ha.vm.job.VmJobs;
 import ha.vm.snapshot.OverwriteSteps;
+import ha.vm.snapshot.RestoredDisks;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,6 +34,20 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
 
   JobPlan plan() throws Refusal {
     return request.manifest().vm().isPresent() ? vm(request.manifest().vm().get()) : fileSystem();
+  }
+
+  /** The images that the job writes. */
+  List<BackupFile> files() {
+    List<Integer> numbers = disks().numbers();
+    return request.manifest().files().stream()
+        .filter(file -> file.disk().filter(numbers::contains).isPresent())
+        .toList();
+  }
+
+  private RestoredDisks disks() {
+    BackupManifest manifest = request.manifest();
+    return RestoredDisks.of(
+        manifest.files().stream().flatMap(file -> file.disk().stream()), manifest.vm());
   }
 
   private JobPlan vm(VmRecord saved) throws Refusal {
@@ -48,7 +63,7 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
     ManagedVolume volume = confirmed(current.volume());
     new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));
     for (VmDevice disk : saved.stored()) {
-      if (disk.volumeNumber().flatMap(request.manifest()::disk).isPresent()
+      if (disks().includes(disk)
           && !current
               .stored(disk.name())
               .flatMap(VmDevice::volumeNumber)
@@ -59,7 +74,7 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
     }
     Optional<VmSpec> settings = Optional.of(saved.spec()).filter(_ -> !request.keepSettings());
     return overwrite(volume)
-        .ofVm(draft, current, settings, JobAction.CHECK_BACKUP, JobAction.WRITE_BACKUP)
+        .ofVm(draft, current, settings, disks(), JobAction.CHECK_BACKUP, JobAction.WRITE_BACKUP)
         .plan(JobKind.RESTORE, List.of(volume));
   }
 
@@ -91,8 +106,7 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
   }
 
   private OverwriteSteps overwrite(ManagedVolume volume) throws Refusal {
-    BackupManifest manifest = request.manifest();
-    for (BackupFile file : manifest.files()) {
+    for (BackupFile file : files()) {
       int number = file.disk().orElseThrow();
       if (!volume.numbers().contains(number)
           || ManagedVolume.deviceBytes(volume.disk(number).backingBytes()) < file.bytes()) {

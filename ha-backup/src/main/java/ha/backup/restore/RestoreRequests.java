@@ -37,13 +37,16 @@ public record RestoreRequests(JobContext context, Preflight preflight, JobDraft 
   }
 
   JobPlan asNew(RestoreAsNew restore) throws Refusal {
-    RestoreDetail detail = detail(restore.name(), restore.backup(), restore.manifest());
+    RestoreDetail detail =
+        detail(restore.name(), restore.backup(), restore.manifest(), restore.manifest().files());
     return queued(new NewRestore(preflight, draft, restore).plan()).with(detail);
   }
 
   JobPlan inPlace(RestoreInPlace restore) throws Refusal {
-    RestoreDetail detail = detail(restore.name(), restore.backup(), restore.manifest());
-    return queued(new InPlaceRestore(preflight, draft, restore).plan()).with(detail);
+    InPlaceRestore job = new InPlaceRestore(preflight, draft, restore);
+    RestoreDetail detail =
+        detail(restore.name(), restore.backup(), restore.manifest(), job.files());
+    return queued(job.plan()).with(detail);
   }
 
   private BackupSettings settings() throws Refusal {
@@ -58,7 +61,8 @@ public record RestoreRequests(JobContext context, Preflight preflight, JobDraft 
         .plan(plan.kind(), plan.volumes());
   }
 
-  private RestoreDetail detail(ResourceId name, String backup, BackupManifest manifest)
+  private RestoreDetail detail(
+      ResourceId name, String backup, BackupManifest manifest, List<BackupFile> files)
       throws Refusal {
     BackupSettings settings = settings();
     if (manifest.subject().kind() == SubjectKind.CLUSTER) {
@@ -72,7 +76,7 @@ public record RestoreRequests(JobContext context, Preflight preflight, JobDraft 
           Fix.advice("use another backup"));
     }
     return new RestoreDetail(
-        "vm restore " + name, settings.repository(), backup, manifest.at(), manifest.files());
+        "vm restore " + name, settings.repository(), backup, manifest.at(), files);
   }
 
   private static boolean isComplete(BackupManifest manifest) {

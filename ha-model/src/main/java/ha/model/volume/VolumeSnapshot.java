@@ -56,6 +56,12 @@ public record VolumeSnapshot(
     return spec.of(volume.disk(disk.number()).on(node).orElseThrow()).path();
   }
 
+  public VolumeSnapshot onlyDisks(List<Integer> numbers) {
+    List<SnapshotDisk> rest =
+        disks.stream().filter(disk -> numbers.contains(disk.number())).toList();
+    return new VolumeSnapshot(spec, created, consistency, rest, held);
+  }
+
   public VolumeSnapshot without(NodeName node) {
     return keeping(other -> !other.equals(node));
   }

@@ -65,13 +65,19 @@ public record OverwriteSteps(ManagedVolume volume, NodeName writer, List<JobStep
 
   /** {@code saved} is absent if the VM keeps its current settings. */
   public PlanBuilder ofVm(
-      JobDraft draft, VmRecord current, Optional<VmSpec> saved, JobAction check, JobAction write)
+      JobDraft draft,
+      VmRecord current,
+      Optional<VmSpec> saved,
+      RestoredDisks disks,
+      JobAction check,
+      JobAction write)
       throws Refusal {
     JobContext context = draft.context();
     Optional<VmRecord> restored =
         saved.isEmpty()
             ? Optional.empty()
             : new SavedHardware(context, draft, volume).restore(current, saved.get());
+    draft.warnings.addAll(disks.warnings(volume, current, restored.orElse(current)));
     Optional<CloudInitSeed> seed =
         restored.isEmpty()
             ? Optional.empty()

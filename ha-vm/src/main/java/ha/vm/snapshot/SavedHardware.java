@@ -31,10 +31,6 @@ record SavedHardware(JobContext context, JobDraft draft, ManagedVolume volume) {
     VmSpec spec =
         new VmEntry(context, name)
             .writeTo(draft, withDetachedDisks(merged(current.spec(), usable), current));
-    current.spec().disks().stream()
-        .filter(disk -> !saved.disks().contains(disk))
-        .map("The disk '%s' was not attached then. It is detached, and keeps its data."::formatted)
-        .forEach(draft.warnings::add);
     List<VmRecord> others =
         context.record().vms().stream().filter(vm -> !vm.volumeId().equals(volume.id())).toList();
     VmPlanner planner = VmPlanner.of(name, spec, TypedVms.of(context.record()));

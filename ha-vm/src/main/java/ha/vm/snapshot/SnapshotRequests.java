@@ -100,7 +100,8 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     ResourceId name = request.name();
     VmRecord current = configured(name);
     ManagedVolume volume = idleVolume(current);
-    SnapshotSpec snapshot = existing(name, volume, request.snapshot()).spec();
+    VolumeSnapshot source = existing(name, volume, request.snapshot());
+    SnapshotSpec snapshot = source.spec();
     if (request.id().filter(id -> !id.equals(snapshot.id())).isPresent()) {
       throw new Refusal(
           Kind.CONFLICT,
@@ -117,10 +118,19 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     }
     new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));
     Optional<VmSpec> saved = snapshot.vm().map(VmRecord::spec).filter(_ -> !request.keepSettings());
+    RestoredDisks disks =
+        RestoredDisks.of(
+            source.disks().stream().map(VolumeSnapshot.SnapshotDisk::number), snapshot.vm());
     PlanBuilder job =
         protectingOthers(OverwriteSteps.of(preflight, volume, snapshot.nodes()), snapshot)
-            .ofVm(draft, current, saved, JobAction.CHECK_SNAPSHOT, JobAction.WRITE_SNAPSHOT);
-    return plan(job, JobKind.ROLL_BACK_SNAPSHOT, "rollback", name, volume, snapshot);
+            .ofVm(draft, current, saved, disks, JobAction.CHECK_SNAPSHOT, JobAction.WRITE_SNAPSHOT);
+    // A node of any version writes the disks that the snapshot has in the plan.
+    ManagedVolume planned =
+        volume.withSnapshots(
+            volume.snapshots().stream()
+                .map(one -> one.equals(source) ? one.onlyDisks(disks.numbers()) : one)
+                .toList());
+    return plan(job, JobKind.ROLL_BACK_SNAPSHOT, "rollback", name, planned, snapshot);
   }
 
   /** Each chunk that a rollback writes is first copied into the other snapshots (S19). */

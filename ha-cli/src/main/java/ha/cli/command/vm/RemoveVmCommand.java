@@ -96,6 +96,9 @@ final class RemoveVmCommand implements Callable<Integer> {
       throw StorageOptions.usage("the VM must stop before it can be removed", "omit --no-wait");
     }
     Order stop = new Order.TargetRoleOrder(name, Role.STOPPED, Optional.empty(), options.reason());
+    if (deleteDisks && confirm == null && planned.isPresent()) {
+      jobs.starter().showWarnings(request);
+    }
     confirm(stop, delete);
     int code =
         planned.isEmpty()

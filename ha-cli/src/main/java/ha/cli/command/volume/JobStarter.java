@@ -111,12 +111,20 @@ public record JobStarter(Context context, JobOptions options) {
       @Nullable String given,
       String consequence) {
     if (given == null && !options.dryRun) {
-      send(request, true);
+      showWarnings(request);
     }
     if (given != null || !options.dryRun) {
       confirmByName(context, noun, name, given, consequence);
     }
     return run(request);
+  }
+
+  /** Shows the warnings of a dry run, and fails if the job would be refused. */
+  public void showWarnings(VolumeRequest request) {
+    List<String> warnings = send(request, true).warnings();
+    if (!context.json()) {
+      warnings.forEach(warning -> context.print(context.page().add(Line.WARNING, warning)));
+    }
   }
 
   /** Fails unless the user repeats the name, with {@code --confirm} or at a prompt. */

@@ -1,0 +1,53 @@
+package ha.vm.snapshot;
+
+import ha.model.vm.VmDevice;
+import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The disks that a rollback or a restore in place overwrites. This list decides both the writes and
+ * the warnings (safety rule S14).
+ *
+ * @param numbers as in {@link ManagedVolume#disk}
+ */
+public record RestoredDisks(List<Integer> numbers) {
+  public RestoredDisks {
+    numbers = List.copyOf(numbers);
+  }
+
+  /** A snapshot or backup also has the disks that were detached, but the VM did not use them. */
+  public static RestoredDisks of(Stream<Integer> saved, Optional<VmRecord> vm) {
+    List<Integer> detached =
+        vm.stream()
+            .flatMap(one -> one.stored().stream())
+            .filter(VmDevice::detached)
+            .flatMap(disk -> disk.volumeNumber().stream())
+            .toList();
+    return new RestoredDisks(saved.filter(number -> !detached.contains(number)).toList());
+  }
+
+  public boolean includes(VmDevice disk) {
+    return disk.volumeNumber().filter(numbers::contains).isPresent();
+  }
+
+  /** One warning for each disk that is in use and is not overwritten. */
+  List<String> warnings(ManagedVolume volume, VmRecord before, VmRecord after) {
+    String unfinished =
+        volume
+            .halfWritten()
+            .map(" The unfinished '%s' may have overwritten a part of it."::formatted)
+            .orElse("");
+    return before.stored().stream()
+        .filter(disk -> !disk.detached() && !includes(disk))
+        .map(disk ->
+            "The disk '%s' was not attached then. It %s, and keeps its data.%s"
+                .formatted(
+                    disk.name(),
+                    after.devices().contains(disk) ? "stays attached" : "is detached",
+                    unfinished))
+        .toList();
+  }
+}
