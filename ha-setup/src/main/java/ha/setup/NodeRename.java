@@ -4,14 +4,19 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition;
+import ha.model.definition.SourcePosition;
 import ha.model.vm.VmSpec;
+import ha.model.yaml.syntax.Yaml;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlRename;
+import ha.model.yaml.syntax.YamlRename.RenamedWord;
 import ha.setup.preflight.SetupCode;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** Gives the place of a node in the configuration to a server with another name. */
 public record NodeRename(String from, String to) {
@@ -78,7 +83,7 @@ public record NodeRename(String from, String to) {
     return edit;
   }
 
-  private String renamed(YamlEdit edit) {
+  private String renamed(YamlEdit edit) throws YamlEdit.UnsafeEdit {
     Map<String, String> names =
         Map.of(
             from,
@@ -87,6 +92,32 @@ public record NodeRename(String from, String to) {
             to + "-bmc",
             FirstServer.secretOf(from),
             FirstServer.secretOf(to));
-    return new YamlRename(names, UNRELATED).in(edit);
+    YamlRename rename = new YamlRename(edit);
+    Map<SourcePosition, RenamedWord> words = new HashMap<>();
+    forEachWord(
+        rename.root(),
+        false,
+        (position, word) -> {
+          if (names.containsKey(word)) {
+            words.put(position, new RenamedWord(word, names.get(word)));
+          }
+        });
+    return rename.replace(words).text();
+  }
+
+  /** With {@code named}, the keys of the value are names that the user has chosen. */
+  private static void forEachWord(
+      Yaml value, boolean named, BiConsumer<SourcePosition, String> action) {
+    value.asText().ifPresent(text -> action.accept(value.position(), text));
+    if (value instanceof Yaml.Sequence list) {
+      list.items().forEach(item -> forEachWord(item, false, action));
+    }
+    for (Yaml.Entry entry : value.entries()) {
+      if (named || !UNRELATED.contains(entry.key())) {
+        action.accept(entry.position(), entry.key());
+        forEachWord(
+            entry.value(), List.of("nodes", "resources", "vms").contains(entry.key()), action);
+      }
+    }
   }
 }

@@ -14,6 +14,8 @@ import ha.model.Formats;
 import ha.model.ResourceId;
 import ha.model.backup.BackupStatus;
 import ha.model.backup.BackupSubject;
+import ha.model.definition.Constraint;
+import ha.model.definition.NamePattern;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
@@ -62,6 +64,7 @@ public record RenameJobs(JobDraft draft) {
     VmOptions.requireName(request.newName());
     draft.check(configuration(draft.context(), vm, request.newName()));
     draft.warnAboutTokens(vm.name());
+    warnAboutPatterns(vm.name(), request.newName());
     Preflight preflight = new Preflight(draft);
     ManagedVolume volume = new KnownVolumes(preflight).idle(vm.volume());
     new VmHosts(preflight, preflight.available(volume.nodes()), Optional.of(vm.hypervisor()))
@@ -70,6 +73,25 @@ public record RenameJobs(JobDraft draft) {
         .add(new JobStep(JobAction.RENAME_VM, vm.name(), List.of()))
         .undoneBy(List.of())
         .plan(JobKind.RENAME_VM, List.of(volume));
+  }
+
+  /** A pattern may select other resources too, so the rename does not change it. */
+  private void warnAboutPatterns(ResourceId old, ResourceId next) {
+    for (Constraint constraint : draft.context().definitions().constraints()) {
+      if (constraint instanceof Constraint.Location location
+          && location.resources() instanceof Constraint.Selector.Pattern pattern
+          && matches(pattern, old) != matches(pattern, next)) {
+        draft.warnings.add(
+            "The pattern '%s' of the constraint '%s' matches only one of the names %s and %s. Check it before you start the VM."
+                .formatted(pattern.expression(), location.id(), old, next));
+      }
+    }
+  }
+
+  private static boolean matches(Constraint.Selector.Pattern pattern, ResourceId name) {
+    return NamePattern.compile(pattern.expression())
+        .flatMap(regex -> NamePattern.search(regex, name.value()).match())
+        .isPresent();
   }
 
   /**

@@ -11,28 +11,25 @@ import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.message.Fix;
 import ha.model.ownership.VolumeOwnership;
-import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.ResourceEntry;
 import ha.model.yaml.YamlReader;
+import ha.model.yaml.read.NameUses;
 import ha.model.yaml.read.VmExpansion;
 import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
-import ha.model.yaml.syntax.YamlRename;
 import ha.storage.job.VolumeResources;
 import ha.vm.InlineVms;
 import ha.vm.InvalidVmException;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Edits one VM in the text of the configuration. Each method returns the whole new text. */
@@ -69,26 +66,6 @@ public record VmEntry(JobContext context, ResourceId name) {
   /** The volume keeps its name, so it moves to the section {@code resources}. */
   public String renamed(ResourceId next) throws Refusal {
     VmSpec spec = Objects.requireNonNull(context.definitions().vms().get(name));
-    Set<String> unrelated = new HashSet<>(VmKeyGroup.SETTINGS.keys().names());
-    unrelated.addAll(
-        List.of(
-            "cluster",
-            "nodes",
-            "access",
-            "alerts",
-            "agent",
-            "with",
-            "rule",
-            "prefers",
-            "avoids",
-            "only-on",
-            "node",
-            "utilization",
-            "disks",
-            "networks",
-            "cloud-init",
-            "hypervisor",
-            VmSpec.DESCRIPTION));
     return edited(start -> {
       YamlEdit edit = start;
       if (spec.existingVolume().isEmpty()) {
@@ -98,8 +75,7 @@ public record VmEntry(JobContext context, ResourceId name) {
                 edit.put(child(path(), "volume"), spec.volume(name).value()),
                 Optional.of(spec.volume(name)));
       }
-      return YamlEdit.of(new YamlRename(Map.of(name.value(), next.value()), unrelated).in(edit))
-          .orElseThrow(() -> new UnsafeEdit(path()));
+      return NameUses.renameVm(edit, name, next);
     });
   }
 

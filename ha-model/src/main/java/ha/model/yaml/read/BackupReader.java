@@ -55,6 +55,7 @@ final class BackupReader {
 
   /** An unknown name is allowed, so that removing a VM does not make the configuration invalid. */
   private static List<ResourceId> names(Fields fields, String key) {
+    fields.take(key).ifPresent(list -> list.items().forEach(fields.context.uses::addValue));
     return fields.each(
         key, item -> fields.context.plain(item, key, TextForms.IDENTIFIER).map(ResourceId::new));
   }
@@ -77,6 +78,7 @@ final class BackupReader {
   private static SortedMap<String, String> ownSchedules(Fields fields) {
     SortedMap<String, String> schedules = new TreeMap<>();
     for (Yaml.Entry entry : fields.entries("schedules")) {
+      fields.context.uses.addKey(entry);
       fields
           .context
           .text(entry.value(), entry.key())

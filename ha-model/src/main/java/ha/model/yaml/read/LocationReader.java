@@ -131,6 +131,7 @@ public record LocationReader(ReadContext context) {
 
   private Optional<ScoredRule> scored(Fields fields, Yaml rule, String id) {
     Optional<String> attribute = fields.given("score-attribute");
+    fields.take("score-attribute").ifPresent(context.uses::addAttribute);
     Optional<Score> score =
         attribute.isPresent() && !fields.has("score")
             ? Optional.of(Score.ZERO)

@@ -221,6 +221,9 @@ public final class OptionReader {
   }
 
   private static Optional<String> value(ReadContext context, Key option, Yaml.Entry entry) {
+    if (entry.key().equals(OptionNames.Resource.CONTAINER)) {
+      context.uses.addValue(entry.value());
+    }
     if (IDLE.contains(entry.key())) {
       context.findings.warning(
           FindingCode.CONFIG_NO_EFFECT,

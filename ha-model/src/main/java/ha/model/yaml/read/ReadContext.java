@@ -34,6 +34,9 @@ public final class ReadContext {
   final Ids ids;
   public final DefinedNames names;
 
+  /** Every reader of a reference to a resource adds it here, so that a rename finds it. */
+  final NameUses uses = new NameUses();
+
   /** Resources that have parameters which could not be read. */
   public final Set<ResourceId> partlyRead = new HashSet<>();
 

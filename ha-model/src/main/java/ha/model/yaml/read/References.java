@@ -88,11 +88,15 @@ record References(ReadContext context) {
   }
 
   private Optional<Target> read(Yaml value, Suffix suffix) {
-    return value instanceof Yaml.Mapping mapping
-        ? mapping(mapping, suffix)
-        : context
-            .text(value, "a resource name")
-            .flatMap(text -> split(text, value.position(), suffix));
+    Optional<Target> target =
+        value instanceof Yaml.Mapping mapping
+            ? mapping(mapping, suffix)
+            : context
+                .text(value, "a resource name")
+                .flatMap(text -> split(text, value.position(), suffix));
+    target.ifPresent(found ->
+        context.uses.addValue(value.get("resource").orElse(value), found.resource().value()));
+    return target;
   }
 
   private Optional<Target> mapping(Yaml.Mapping mapping, Suffix suffix) {

@@ -151,6 +151,7 @@ public record RuleReader(ReadContext context) {
 
   private Optional<Expression> attribute(Fields fields) {
     Optional<String> name = fields.given("attribute");
+    fields.take("attribute").ifPresent(context.uses::addAttribute);
     Map<Comparison, String> comparisons = new EnumMap<>(Comparison.class);
     for (Comparison comparison : Comparison.values()) {
       if (comparison.compareTo(Comparison.DEFINED) < 0) {

@@ -66,6 +66,7 @@ final class VmReader {
     Set<String> names = new TreeSet<>();
     for (Yaml.Entry entry : file.entries(VmSpec.SECTION)) {
       names.add(entry.key());
+      file.context.uses.addKey(entry);
       if (checkName(file.context, entry, "VM", MAX_NAME)) {
         file.context
             .fields(entry.value(), "VM '" + entry.key() + "'", KEYS)

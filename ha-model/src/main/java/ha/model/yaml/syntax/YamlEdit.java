@@ -61,14 +61,14 @@ public record YamlEdit(String text, Yaml root) {
     return checked(new YamlSplicer(text).remove(path), expected, path);
   }
 
-  private static YamlEdit checked(String result, Object expected, List<?> path) throws UnsafeEdit {
+  static YamlEdit checked(String result, Object expected, List<?> path) throws UnsafeEdit {
     return of(result)
         .filter(edit -> data(edit.root()).equals(expected))
         .orElseThrow(() -> new UnsafeEdit(path));
   }
 
   /** The values as strings, lists and maps, without positions. All empty values are equal. */
-  private static Object data(Yaml value) {
+  static Object data(Yaml value) {
     return switch (value) {
       case Yaml.Scalar scalar -> scalar.isNull() ? Map.of() : scalar.text();
       case Yaml.Sequence list ->

@@ -1,54 +1,90 @@
 package ha.model.yaml.syntax;
 
 import ha.model.definition.SourcePosition;
+import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/**
- * Replaces keys and values that equal a name, except under the {@code unrelated} keys. The caller
- * must validate the result.
- */
-public record YamlRename(Map<String, String> names, Set<String> unrelated) {
-  private record RenamedToken(SourcePosition position, String word) {}
+/** Replaces single keys and values in a YAML text, and checks that nothing else changes. */
+public record YamlRename(YamlEdit edit) {
+  /** The old and the new text of a key or value. */
+  public record RenamedWord(String before, String after) {}
 
-  public String in(YamlEdit edit) {
-    String yaml = edit.text();
-    String[] lines = yaml.split("\n", -1);
-    // From the right, so that the other columns stay valid.
-    tokens(edit.root(), false)
-        .filter(token -> names.containsKey(token.word()))
-        .distinct()
-        .sorted(Comparator.comparingInt(token -> -token.position().column()))
-        .forEach(token -> {
-          String line = lines[token.position().line() - 1];
-          int at = line.indexOf(token.word(), token.position().column() - 1);
-          if (at >= 0) {
-            lines[token.position().line() - 1] =
-                line.substring(0, at)
-                    + names.get(token.word())
-                    + line.substring(at + token.word().length());
-          }
-        });
-    return String.join("\n", lines);
+  /**
+   * The values of the text. Each position has its path in place of a file name, so that the uses of
+   * one alias have different positions.
+   */
+  public Yaml root() {
+    return copy(edit.root(), "", Map.of());
   }
 
-  /** With {@code named}, the keys of the value are names that the user has chosen. */
-  private Stream<RenamedToken> tokens(Yaml value, boolean named) {
+  /**
+   * Replaces the words at these positions of {@link #root}.
+   *
+   * @throws UnsafeEdit if an alias shares a word with a place that must not change
+   */
+  public YamlEdit replace(Map<SourcePosition, RenamedWord> words) throws UnsafeEdit {
+    // From the right, so that the other columns stay valid.
+    Map<SourcePosition, RenamedWord> written =
+        new TreeMap<>(
+            Comparator.comparingInt(SourcePosition::line).thenComparingInt(at -> -at.column()));
+    written.putAll(words);
+    String[] lines = edit.text().split("\n", -1);
+    written.forEach((at, word) -> {
+      if (at.line() <= lines.length) {
+        lines[at.line() - 1] = replaced(lines[at.line() - 1], at.column(), word);
+      }
+    });
+    return YamlEdit.checked(
+        String.join("\n", lines),
+        YamlEdit.data(copy(edit.root(), "", words)),
+        written.values().stream().limit(1).map(RenamedWord::before).toList());
+  }
+
+  /** An anchor or a quote may precede the word. */
+  private static String replaced(String line, int column, RenamedWord word) {
+    return line.replaceFirst(
+        "^(.{%d}(?:&\\S+\\s+)?['\"]?)%s".formatted(column - 1, Pattern.quote(word.before())),
+        "$1" + Matcher.quoteReplacement(word.after()));
+  }
+
+  private static Yaml copy(Yaml value, String path, Map<SourcePosition, RenamedWord> words) {
+    SourcePosition at = within(path, value.position());
     return switch (value) {
-      case Yaml.Scalar scalar -> Stream.of(new RenamedToken(scalar.position(), scalar.text()));
-      case Yaml.Sequence list -> list.items().stream().flatMap(item -> tokens(item, false));
-      case Yaml.Mapping mapping ->
-          mapping.entries().stream()
-              .filter(entry -> named || !unrelated.contains(entry.key()))
-              .flatMap(entry ->
-                  Stream.concat(
-                      Stream.of(new RenamedToken(entry.position(), entry.key())),
-                      tokens(
-                          entry.value(),
-                          List.of("nodes", "resources", "vms").contains(entry.key()))));
+      case Yaml.Scalar scalar ->
+          new Yaml.Scalar(text(scalar.text(), at, words), scalar.plain(), at);
+      case Yaml.Sequence list -> {
+        List<Yaml> items = new ArrayList<>();
+        list.items().forEach(item -> items.add(copy(item, path + "/" + items.size(), words)));
+        yield new Yaml.Sequence(items, at);
+      }
+      case Yaml.Mapping mapping -> {
+        Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
+        for (Yaml.Entry entry : mapping.entries()) {
+          SourcePosition keyAt = within(path, entry.position());
+          String key = text(entry.key(), keyAt, words);
+          entries.put(
+              key,
+              new Yaml.Entry(key, keyAt, copy(entry.value(), path + "/" + entry.key(), words)));
+        }
+        yield new Yaml.Mapping(List.copyOf(entries.values()), at);
+      }
     };
+  }
+
+  private static String text(
+      String old, SourcePosition at, Map<SourcePosition, RenamedWord> words) {
+    return Optional.ofNullable(words.get(at)).map(RenamedWord::after).orElse(old);
+  }
+
+  private static SourcePosition within(String path, SourcePosition position) {
+    return new SourcePosition(path, position.line(), position.column());
   }
 }
