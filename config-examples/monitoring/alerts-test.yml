@@ -206,7 +206,7 @@ tests:
           - {labels: 'ALERTS{alertstate="firing",alertname="HaHardwareWarning",severity="warning",job="ha",node="a",component="fan",sensor="F2"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaHardwareUnreadable",severity="warning",job="ha",node="b"}', value: 1}
 
-  # Backups and snapshots. Two nodes that report the same problem cause one alert.
+  # Every problem causes an alert. Two nodes that report the same problem cause one alert.
   - interval: 1m
     input_series:
       - series: 'had_problem{job="ha",instance="a",code="volume-half-written",resource="db"}'
@@ -223,16 +223,19 @@ tests:
         values: '1+0x10'
       - series: 'had_problem{job="ha",instance="a",code="snapshot-old",resource="web"}'
         values: '1+0x10'
+      - series: 'had_problem{job="ha",instance="a",code="from-a-later-version"}'
+        values: '1+0x10'
       - series: 'had_problem{job="ha",instance="b",code="backup-missed",resource="web"}'
         values: '1+0x10'
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 6m
         exp_samples:
-          - {labels: 'ALERTS{alertstate="firing",alertname="HaVolumeHalfWritten",severity="critical",job="ha",resource="db"}', value: 1}
-          - {labels: 'ALERTS{alertstate="firing",alertname="HaBackupMissed",severity="warning",job="ha",resource="web"}', value: 1}
-          - {labels: 'ALERTS{alertstate="firing",alertname="HaBackupFailed",severity="warning",job="ha",node="b"}', value: 1}
-          - {labels: 'ALERTS{alertstate="firing",alertname="HaBackupRepositoryProblem",severity="warning",job="ha",code="backup-repository-damaged"}', value: 1}
-          - {labels: 'ALERTS{alertstate="firing",alertname="HaRestoreTestFailed",severity="warning",job="ha",resource="web"}', value: 1}
-          - {labels: 'ALERTS{alertstate="firing",alertname="HaSnapshotProblem",severity="warning",job="ha",resource="web",code="snapshot-lost"}', value: 1}
-          - {labels: 'ALERTS{alertstate="firing",alertname="HaSnapshotProblem",severity="warning",job="ha",resource="web",code="snapshot-old"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaProblem",code="volume-half-written",severity="critical",job="ha",resource="db"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaProblem",code="backup-missed",severity="warning",job="ha",resource="web"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaProblem",code="last-backup-failed",severity="warning",job="ha",node="b"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaProblem",severity="warning",job="ha",code="backup-repository-damaged"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaProblem",code="restore-test-failed",severity="warning",job="ha",resource="web"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaProblem",severity="warning",job="ha",resource="web",code="snapshot-lost"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaProblem",severity="warning",job="ha",resource="web",code="snapshot-old"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaProblem",severity="warning",job="ha",code="from-a-later-version"}', value: 1}

@@ -98,53 +98,15 @@ groups:
           summary: '{{ $labels.resource }} has a DRBD split brain'
           description: 'Run hactl drbd status, decide which changes to discard, then run hactl drbd resolve.'
 
-      - alert: HaVolumeHalfWritten
-        expr: max by (job, resource) (had_problem{code="volume-half-written"})
+      # This rule selects no codes, so it also reports the problems that a later version adds.
+      - alert: HaProblem
+        expr: max by (job, code, resource, node) (had_problem)
         for: 5m
-        labels: {severity: critical}
+        labels:
+          severity: '{{ if eq $labels.code "volume-half-written" }}critical{{ else }}warning{{ end }}'
         annotations:
-          summary: 'the disks of {{ $labels.resource }} are half written, so it cannot start'
-          description: 'hactl jobs shows why the rollback or restore ended. Fix the cause, and repeat the command.'
-
-      - alert: HaBackupMissed
-        expr: max by (job, resource, node) (had_problem{code="backup-missed"})
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: 'the scheduled backup of {{ $labels.resource }}{{ $labels.node }} is overdue'
-          description: 'hactl jobs shows whether the backup is slow, was canceled, or waits for another job.'
-
-      - alert: HaBackupFailed
-        expr: max by (job, resource, node) (had_problem{code="last-backup-failed"})
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: 'the backup of {{ $labels.resource }}{{ $labels.node }} failed'
-          description: 'hactl status shows the cause. Fix it, then run hactl vm backup run.'
-
-      - alert: HaRestoreTestFailed
-        expr: max by (job, resource, node) (had_problem{code="restore-test-failed"})
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: 'the backup of {{ $labels.resource }}{{ $labels.node }} failed its restore test'
-          description: 'hactl status shows the cause. Fix it, then run hactl vm backup test {{ $labels.resource }}{{ $labels.node }}.'
-
-      - alert: HaBackupRepositoryProblem
-        expr: max by (job, code) (had_problem{code=~"backup-repository-damaged|backup-prune-failed|backup-in-future"})
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: 'the backup repository has the problem {{ $labels.code }}'
+          summary: 'problem {{ $labels.code }}{{ with $labels.resource }} of {{ . }}{{ end }}{{ with $labels.node }} on {{ . }}{{ end }}'
           description: 'hactl status shows the cause and the fix.'
-
-      - alert: HaSnapshotProblem
-        expr: max by (job, resource, code) (had_problem{code=~"snapshot-lost|snapshot-old"})
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: 'a snapshot of {{ $labels.resource }} is invalid or old ({{ $labels.code }})'
-          description: 'Run hactl vm snapshot list {{ $labels.resource }}, and remove the snapshot if you do not need it.'
 
       - alert: HaHardwareCritical
         expr: max by (job, node, component, sensor) (had_hardware_condition) == 2

@@ -24,7 +24,7 @@ public record BackupHealth(
     UNSCHEDULED,
     /** A scheduled backup is overdue. */
     MISSED,
-    /** The latest attempt failed. */
+    /** The latest attempt or its check failed, or the repository is damaged. */
     FAILED
   }
 

@@ -114,7 +114,22 @@ public record BackupAssessment(BackupCoverage coverage, CronTimes times, Instant
             coverage.subjects().stream()
                 .map(
                     subject -> coverage.statusOrNew(subject, settings.repository(), now).asOf(now)))
+        .map(this::withDamage)
         .toList();
+  }
+
+  /**
+   * Backups share their data, so even a new one may be unusable until a repair has stored it again.
+   */
+  private BackupStatus withDamage(BackupStatus status) {
+    return coverage
+        .damage()
+        .filter(damage -> !damage.removed() || damage.pending().contains(status.subject()))
+        .map(RepositoryStatus.RepositoryDamage::foundBy)
+        // A repair that was started without known damage has no cause.
+        .filter(check -> !check.cause().isEmpty() && status.last().isPresent())
+        .map(check -> status.failedCheck(check.at(), check.job(), check.cause()))
+        .orElse(status);
   }
 
   private Optional<BackupSettings> settings() {
@@ -122,7 +137,7 @@ public record BackupAssessment(BackupCoverage coverage, CronTimes times, Instant
   }
 
   private BackupState state(BackupStatus status) {
-    if (status.failure().filter(failure -> !failure.canceled()).isPresent()) {
+    if (status.hasFailed()) {
       return BackupState.FAILED;
     }
     return due(status)

@@ -11,6 +11,7 @@ import ha.api.job.VolumeRequest.RunBackup;
 import ha.jobs.JobContext;
 import ha.jobs.JobDraft;
 import ha.jobs.PlanBuilder;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.backup.BackupSettings;
@@ -110,7 +111,15 @@ public record BackupPlanner(JobContext context, Preflight preflight, JobDraft dr
     }
   }
 
-  /** The prune job checks the repository once for a whole round of scheduled backups. */
+  /**
+   * The prune job checks the repository once for a whole round of scheduled backups. That needs a
+   * format that can record the damage. Only a backup with its own check may clear a failure.
+   */
+  private boolean mayDeferCheck(BackupSubject subject) {
+    return context.supports(Formats.REPOSITORY_CHECKS)
+        && coverage().status(subject).filter(BackupStatus::hasFailed).isEmpty();
+  }
+
   private JobPlan backUp(BackupSubject subject, BackupSettings settings, boolean scheduled)
       throws Refusal {
     Optional<RepositoryDamage> damage = coverage().damage();
@@ -119,7 +128,8 @@ public record BackupPlanner(JobContext context, Preflight preflight, JobDraft dr
           "The repository is damaged, and this backup may reuse damaged data. Run: hactl vm backup"
               + " repair");
     }
-    Optional<Boolean> unchecked = Optional.of(true).filter(_ -> scheduled || damage.isPresent());
+    Optional<Boolean> unchecked =
+        Optional.of(true).filter(_ -> (scheduled && mayDeferCheck(subject)) || damage.isPresent());
     String cluster = context.definitions().cluster().name();
     if (subject.kind() == SubjectKind.CLUSTER) {
       List<NodeName> node = List.of(new NodeName(subject.name()));

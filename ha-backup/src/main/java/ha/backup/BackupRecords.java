@@ -8,6 +8,7 @@ import ha.model.backup.RepositoryAddress;
 import ha.model.backup.StoredBackup;
 import ha.model.job.BackupDetail;
 import ha.model.job.Job;
+import ha.model.job.JobAction;
 import ha.model.job.PruneDetail;
 import ha.model.job.PruneDetail.BackupsDeleted;
 import ha.model.job.PruneDetail.BrokenBackupsDeleted;
@@ -90,8 +91,45 @@ record BackupRecords(JobContext context, Job job) {
               deleted.isEmpty() || !planned.contains(status.subject())
                   ? status.last()
                   : deleted.getLast().newest().stream().filter(status::covers).findFirst();
-          return Stream.of(status.pruned(newest)).filter(next -> !next.equals(status));
+          return Stream.of(afterCheck(prune, status).pruned(newest))
+              .filter(next -> !next.equals(status));
         });
+  }
+
+  /** The backups of a round rely on the check of its prune job, and fail with it (S19). */
+  private BackupStatus afterCheck(PruneDetail prune, BackupStatus status) {
+    if (prune.remove().isPresent()) {
+      return status;
+    }
+    // The deletion follows a check that has passed.
+    if (!job.result().findings(BackupsDeleted.class).isEmpty()) {
+      return hasFailedInPrune(status) ? status.withoutFailure() : status;
+    }
+    JobAction check =
+        prune.part().isPresent() ? JobAction.READ_REPOSITORY : JobAction.DELETE_BACKUPS;
+    boolean failed =
+        job.canceledBy().isEmpty()
+            && job.failures().stream().anyMatch(failure -> failure.action() == check);
+    return failed && awaitsCheck(status)
+        ? status.failedCheck(context.at(), job.id(), job.cause())
+        : status;
+  }
+
+  private boolean hasFailedInPrune(BackupStatus status) {
+    return status
+        .failure()
+        .flatMap(failure -> context.record().job(failure.job()))
+        .flatMap(other -> other.plan().detail(PruneDetail.class))
+        .isPresent();
+  }
+
+  /** A backup whose job is no longer recorded counts as unchecked. */
+  private boolean awaitsCheck(BackupStatus status) {
+    return status.unprunedSince().isPresent()
+        && context.record().jobs().stream()
+            .filter(other -> BackupDetail.stored(other).equals(status.last()))
+            .flatMap(other -> other.plan().detail(BackupDetail.class).stream())
+            .allMatch(backup -> backup.unchecked().isPresent());
   }
 
   private BackupCoverage coverage() {

@@ -113,6 +113,21 @@ public record BackupStatus(
         subject, repository, since, last, next, test, passedTest, unprunedSince);
   }
 
+  /** False if the latest attempt was only canceled. */
+  public boolean hasFailed() {
+    return failure.filter(failed -> !failed.canceled()).isPresent();
+  }
+
+  /** After a failed check of the repository. An earlier failure remains. */
+  public BackupStatus failedCheck(Instant at, long job, String cause) {
+    return hasFailed() ? this : failed(at, job, cause, false, Optional.empty());
+  }
+
+  public BackupStatus withoutFailure() {
+    return new BackupStatus(
+        subject, repository, since, last, Optional.empty(), test, passedTest, unprunedSince);
+  }
+
   public BackupStatus tested(RestoreTestResult result) {
     Optional<RestoreTestResult> latest = Optional.of(result);
     return new BackupStatus(
