@@ -2,7 +2,6 @@ package ha.jobs;
 
 import ha.api.ApiError;
 import ha.api.Refusal;
-import ha.api.VolumeError;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VolumeRequest;
@@ -78,21 +77,11 @@ public final class JobDraft {
     }
   }
 
-  private void displace(Job other) {
+  void displace(Job other) {
     if (JobLeader.obstacleToCancel(other).isEmpty() && !other.stopsAfterStep()) {
       Job canceled = new JobUpdate(other, context.at()).canceled(Job.GAVE_WAY);
       entries.add(new LedgerEntry.JobChanged(context.at(), canceled, ""));
       warnings.add(other.label() + " is in the way. It is canceled, and runs again later.");
-    }
-  }
-
-  /** For a job that takes servers down. Scheduled jobs give way, and any other one refuses it. */
-  public void requireNoOtherJob() throws Refusal {
-    for (Job other : context.record().activeJobs().toList()) {
-      if (!context.locks().givesWay(other)) {
-        throw LockScope.busy(VolumeError.OTHER_JOB_ACTIVE, other, "running");
-      }
-      displace(other);
     }
   }
 

@@ -49,7 +49,7 @@ public record JobLeader(JobContext context) {
       if (node.isPresent() ? context.inMaintenance().contains(from) : isInMaintenance(job)) {
         return reply(StepVerdict.ASK_AGAIN);
       }
-      if (context.record().waitsForLock(job.id()) || context.locks().blocker(job).isPresent()) {
+      if (context.record().waitsForLock(job.id()) || context.locks().holdsBack(job)) {
         return reply(StepVerdict.ASK_AGAIN);
       }
     }

@@ -1,8 +1,11 @@
 package ha.jobs;
 
 import ha.api.Refusal;
+import ha.api.VolumeError;
 import ha.model.job.Job;
+import ha.model.job.JobAction;
 import ha.model.job.JobState;
+import ha.model.job.JobStep;
 import ha.model.vm.VmOperation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,9 +35,12 @@ public record JobLocks(JobTypes types, List<Job> jobs) {
 
     /** Without a gate, a job waits at its first step for those that give way to it. */
     boolean isAwaitedBy(Job job) {
-      return scope instanceof LockScope.Queueing queue
-          ? job.step().filter(step -> step.action() == queue.gate()).isPresent()
-          : job.state() == JobState.RUNNING && job.position() == 0;
+      Optional<JobAction> action = job.step().map(JobStep::action);
+      return switch (scope) {
+        case LockScope.Queueing queue -> action.equals(Optional.of(queue.gate()));
+        case LockScope.AllServers servers -> action.filter(servers.gates()::contains).isPresent();
+        case LockScope.Refusing _ -> job.state() == JobState.RUNNING && job.position() == 0;
+      };
     }
   }
 
@@ -50,6 +56,34 @@ public record JobLocks(JobTypes types, List<Job> jobs) {
     if (other.isPresent() && scope instanceof LockScope.Refusing refusing) {
       throw refusing.refusal().apply(other.get());
     }
+  }
+
+  /** True while a job may take a server down. */
+  public boolean areServersLocked() {
+    return jobs.stream().anyMatch(job -> serverLock(job).isPresent());
+  }
+
+  /** False while no scheduled job may start. */
+  public boolean admitsSchedules() {
+    return jobs.stream()
+        .allMatch(job ->
+            serverLock(job).map(lock -> lock.admitsSchedules().test(job.plan())).orElse(true));
+  }
+
+  /**
+   * Like {@link #admit}, for the lock on the servers. This check needs no plan, so the planner does
+   * not get to report the half-done work of another job as missing redundancy.
+   */
+  List<Job> admitToServers(JobType<?> type) throws Refusal {
+    if (type.serverLock().isEmpty()) {
+      return List.of();
+    }
+    for (Job other : jobs) {
+      if (!givesWay(other)) {
+        throw LockScope.busy(VolumeError.OTHER_JOB_ACTIVE, other, "running");
+      }
+    }
+    return jobs;
   }
 
   /**
@@ -75,7 +109,7 @@ public record JobLocks(JobTypes types, List<Job> jobs) {
     return displaced.stream().distinct().toList();
   }
 
-  boolean givesWay(Job job) {
+  private boolean givesWay(Job job) {
     return job.isAutomatic() && priority(job) != JobPriority.REQUEST;
   }
 
@@ -96,7 +130,19 @@ public record JobLocks(JobTypes types, List<Job> jobs) {
         .findFirst();
   }
 
+  /** True if the job's current step must not even be tried. See {@link LockScope.AllServers}. */
+  boolean holdsBack(Job job) {
+    return serverLock(job).isEmpty() && blocker(job).isPresent();
+  }
+
+  private Optional<LockScope.AllServers> serverLock(Job job) {
+    return types.owners(job.plan()).flatMap(type -> type.serverLock().stream()).findFirst();
+  }
+
   private boolean isAhead(Job other, Job job, Claim wanted) {
+    if (wanted.scope() instanceof LockScope.AllServers) {
+      return true;
+    }
     if (claims(other).noneMatch(wanted::conflictsWith)) {
       return false;
     }

@@ -170,10 +170,18 @@ public final class JobType<R extends VolumeRequest> {
     return this;
   }
 
+  Optional<LockScope.AllServers> serverLock() {
+    return locks.keySet().stream()
+        .filter(LockScope.AllServers.class::isInstance)
+        .map(LockScope.AllServers.class::cast)
+        .findFirst();
+  }
+
   Optional<JobPlan> plan(JobDraft draft, VolumeRequest asked) throws Refusal {
     if (!draft.context().supports(format)) {
       throw new Refusal(unsupported);
     }
+    draft.context().locks().admitToServers(this).forEach(draft::displace);
     return planner.apply(draft, request.cast(asked));
   }
 

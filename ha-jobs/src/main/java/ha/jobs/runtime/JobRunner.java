@@ -42,7 +42,9 @@ public final class JobRunner {
     this.environment = environment;
     worker = new JobWorker(self);
     owner = tasks.onRequest("jobs", Urgency.URGENT, this::poll);
-    types.schedules().forEach(schedule -> new ScheduleRunner(schedule, tasks, environment).start());
+    types
+        .schedules()
+        .forEach(schedule -> new ScheduleRunner(schedule, types, tasks, environment).start());
     tasks.onChange(this::changed);
   }
 

@@ -6,11 +6,12 @@ import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.PeriodicTask;
 import ha.host.schedule.TaskScheduler.Urgency;
+import ha.jobs.JobLocks;
 import ha.jobs.JobSchedule;
 import ha.jobs.JobSchedule.DueRequest;
 import ha.jobs.JobSchedule.PerCheck;
+import ha.jobs.JobTypes;
 import ha.model.MonoTime;
-import ha.model.job.JobDetail;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -26,13 +27,16 @@ final class ScheduleRunner {
   private record Postponement(MonoTime until, String cause) {}
 
   private final JobSchedule schedule;
+  private final JobTypes types;
   private final DaemonTasks tasks;
   private final JobEnvironment environment;
   private final Map<VolumeRequest, Postponement> postponed = new HashMap<>();
   private final AtomicBoolean checking = new AtomicBoolean();
 
-  ScheduleRunner(JobSchedule schedule, DaemonTasks tasks, JobEnvironment environment) {
+  ScheduleRunner(
+      JobSchedule schedule, JobTypes types, DaemonTasks tasks, JobEnvironment environment) {
     this.schedule = schedule;
+    this.types = types;
     this.tasks = tasks;
     this.environment = environment;
   }
@@ -55,11 +59,7 @@ final class ScheduleRunner {
   }
 
   private void check(CoreSnapshot state) {
-    if (state
-            .record()
-            .activeJobs()
-            .anyMatch(job -> job.plan().detail().filter(JobDetail::pausesSchedules).isPresent())
-        || checking.getAndSet(true)) {
+    if (!new JobLocks(types, state.record().jobs()).admitsSchedules() || checking.getAndSet(true)) {
       return;
     }
     try {

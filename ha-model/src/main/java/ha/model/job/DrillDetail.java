@@ -90,9 +90,4 @@ public record DrillDetail(
   public String title() {
     return "drill";
   }
-
-  @Override
-  public boolean pausesSchedules() {
-    return true;
-  }
 }

@@ -23,9 +23,4 @@ public sealed interface JobDetail
   default Optional<SnapshotSpec> snapshot() {
     return Optional.empty();
   }
-
-  /** True if no scheduled job may start meanwhile, because a server will go down. */
-  default boolean pausesSchedules() {
-    return false;
-  }
 }

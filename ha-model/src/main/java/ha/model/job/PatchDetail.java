@@ -38,10 +38,4 @@ public record PatchDetail(
   public String title() {
     return (mode == PatchMode.RETIRE ? "retire " : "patch ") + Phrases.list(nodes);
   }
-
-  /** Manual work can take days. */
-  @Override
-  public boolean pausesSchedules() {
-    return mode != PatchMode.MANUAL;
-  }
 }

@@ -56,12 +56,12 @@ public record DrillJobs(JobDraft draft) {
               .storedAs(JobKind.DRILL)
               .since(
                   Formats.SERVER_MAINTENANCE, ApiError.upgradeRequired("a drill is not supported"))
+              .changes(ServerWaits.LOCK)
               .handledBy(HANDLERS, ServerWaits.HANDLERS, DrillVm.HANDLERS, DrillTests.HANDLERS)
               .whenEnded(ServerWaits::liftMoves));
 
   private JobPlan plan(RunDrill request) throws Refusal {
     JobContext context = draft.context();
-    draft.requireNoOtherJob();
     new ClusterRedundancy(context).require();
     Preflight preflight = new Preflight(draft);
     List<NodeName> nodes =

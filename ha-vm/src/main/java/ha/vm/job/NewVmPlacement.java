@@ -11,7 +11,6 @@ import ha.model.ResourceId;
 import ha.model.definition.Constraint;
 import ha.model.definition.ResourceDefinition;
 import ha.model.job.Job;
-import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobState;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
@@ -86,12 +85,10 @@ public record NewVmPlacement(JobContext context, VmRecord vm, List<NodeName> rep
   /** During patch day or a drill, the emptier server is about to go down. */
   private Optional<NodeName> emptiest() {
     List<NodeName> nodes = candidates();
-    boolean drains =
-        context
-            .record()
-            .activeJobs()
-            .anyMatch(job -> Set.of(JobKind.PATCH, JobKind.DRILL).contains(job.plan().kind()));
-    return drains || hasOwnConstraints() || nodes.size() < 2 || otherVms().findAny().isEmpty()
+    return context.locks().areServersLocked()
+            || hasOwnConstraints()
+            || nodes.size() < 2
+            || otherVms().findAny().isEmpty()
         ? Optional.empty()
         : nodes.stream().max(Comparator.comparingLong(this::freeBytes));
   }

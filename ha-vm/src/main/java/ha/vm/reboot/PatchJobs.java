@@ -30,13 +30,13 @@ public record PatchJobs(JobDraft draft) {
               .since(
                   Formats.SERVER_MAINTENANCE, ApiError.upgradeRequired("servers cannot be patched"))
               .queriesHostsIf(_ -> false)
+              .changes(ServerWaits.LOCK)
               .handledBy(ServerWaits.HANDLERS, DrainSteps.HANDLERS, RebootSteps.HANDLERS)
               .whenEnded(ServerWaits::liftMoves));
 
   private JobPlan plan(VolumeRequest.PatchServers request) throws Refusal {
     JobContext context = draft.context();
     List<NodeName> nodes = servers(request);
-    draft.requireNoOtherJob();
     ClusterRedundancy redundancy = new ClusterRedundancy(context);
     redundancy.require();
     if (context.record().operations().stream()

@@ -4,11 +4,13 @@ import ha.api.Refusal;
 import ha.jobs.JobContext;
 import ha.jobs.LeaderHandlers;
 import ha.jobs.LeaderStep;
+import ha.jobs.LockScope;
 import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
 import ha.model.job.JobState;
 import ha.model.job.PatchDetail;
 import ha.model.ledger.ClusterRecord;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The waits and the migrations of a job that takes servers down. */
@@ -29,10 +32,23 @@ public record ServerWaits(JobContext context, Job job) {
 
   private static final Duration BOOT = Duration.ofMinutes(45);
 
+  /** Scheduled jobs continue during manual work, which can take days. */
+  public static final LockScope LOCK =
+      new LockScope.AllServers(
+          Set.of(
+              JobAction.DRAIN_NODE,
+              JobAction.WAIT_FOR_MIGRATIONS,
+              JobAction.WAIT_UNTIL_DRAINED,
+              JobAction.RETURN_VMS,
+              JobAction.WAIT_UNTIL_RETURNED,
+              JobAction.DRILL_PLACE,
+              JobAction.DRILL_READY),
+          ServerWaits::isManual);
+
   public static final LeaderHandlers<ServerWaits> HANDLERS =
       new LeaderHandlers<ServerWaits>(ServerWaits::of)
           // A step of its own, so that long migrations do not use up the time for settling.
-          .until(JobAction.WAIT_FOR_MIGRATIONS, waits -> !waits.isBusy())
+          .until(JobAction.WAIT_FOR_MIGRATIONS, waits -> !waits.mustWait())
           .until(JobAction.WAIT_FOR_NODE, ServerWaits::hasRejoined)
           .until(JobAction.WAIT_FOR_REDUNDANCY, ServerWaits::isInSync);
 
@@ -60,7 +76,7 @@ public record ServerWaits(JobContext context, Job job) {
    * may take any time. Any other obstacle makes the step fail unless it is over soon.
    */
   public boolean isReady(ClusterCondition condition) throws Refusal {
-    if (isBusy()) {
+    if (mustWait()) {
       return false;
     }
     try {
@@ -75,11 +91,11 @@ public record ServerWaits(JobContext context, Job job) {
     }
   }
 
-  private boolean isBusy() throws Refusal {
+  /** Without one of the servers, a migration or another job may never end. */
+  private boolean mustWait() throws Refusal {
     requireNoFailedMigration();
     return context.members().containsAll(context.definitions().servers())
-        && (!context.settled()
-            || context.record().activeJobs().anyMatch(other -> other.id() != job.id()));
+        && (!context.settled() || context.locks().blocker(job).isPresent());
   }
 
   /** The VMs stay where they are if a migration fails. The overrides end with the job. */
@@ -139,17 +155,18 @@ public record ServerWaits(JobContext context, Job job) {
 
   private boolean hasRejoined() throws Refusal {
     boolean online = context.members().contains(server());
-    boolean manual =
-        job.plan()
-            .detail(PatchDetail.class)
-            .filter(patch -> patch.mode() == PatchDetail.PatchMode.MANUAL)
-            .isPresent();
-    if (!online && !manual && hasWaited(BOOT)) {
+    if (!online && !isManual(job.plan()) && hasWaited(BOOT)) {
       throw LeaderStep.failure(
           "%s has not rejoined within %s; check its console"
               .formatted(server(), Durations.text(BOOT)));
     }
     return online;
+  }
+
+  private static boolean isManual(JobPlan plan) {
+    return plan.detail(PatchDetail.class)
+        .filter(patch -> patch.mode() == PatchDetail.PatchMode.MANUAL)
+        .isPresent();
   }
 
   /** The next step reports a volume that has not caught up. */
