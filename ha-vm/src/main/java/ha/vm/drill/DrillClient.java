@@ -53,7 +53,7 @@ record DrillClient(NodeStep run) {
         if (!repeatable || attempt == MAX_ATTEMPTS) {
           throw new IOException(e.error().message(), e);
         }
-        Thread.sleep(RETRY);
+        host().sleep(RETRY);
       }
     }
   }

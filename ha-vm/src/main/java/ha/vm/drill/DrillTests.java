@@ -1,6 +1,5 @@
 package ha.vm.drill;
 
-import ha.agents.command.MonoClock;
 import ha.api.Endpoints;
 import ha.api.FenceChecks;
 import ha.api.NodeStatus;
@@ -50,8 +49,6 @@ final class DrillTests {
   /** The progress with which a test announces that it is watching the guest. */
   private static final int WATCHING = 50;
 
-  private static final int KILLED = 137;
-
   static final NodeHandlers<DrillTests> HANDLERS =
       new NodeHandlers<DrillTests>(DrillTests::new)
           .reporting(JobAction.DRILL_CHECK_FENCING, DrillTests::checkFencing)
@@ -91,7 +88,7 @@ final class DrillTests {
       throw new IOException("the daemon has restarted during the test");
     }
     Optional<DrillHost.DrillPrediction> prediction = prediction();
-    try (var _ = new RecordListener(cluster.drill(), audit)) {
+    try (var _ = cluster.host().listen(cluster.drill().bridge(), this::receive)) {
       awaitRecord(
           ANSWER,
           "no record of the test VM on %s arrives here; check that the bridge %s of both servers is on the same network"
@@ -117,6 +114,12 @@ final class DrillTests {
               + Durations.rounded(result.interruption()));
     }
     return JobResult.of(result);
+  }
+
+  private void receive(byte[] packet) {
+    new DrillGuest(cluster.drill().id())
+        .read(packet)
+        .ifPresent(record -> audit.accept(record, cluster.host().now()));
   }
 
   private Optional<DrillHost.DrillPrediction> prediction() throws IOException {
@@ -202,7 +205,8 @@ final class DrillTests {
             if (job.get().position() == next && job.get().percent().isPresent()) {
               // The other server must first learn that its progress is recorded.
               LockSupport.parkNanos(Duration.ofSeconds(2).toNanos());
-              Runtime.getRuntime().halt(KILLED);
+              cluster.host().crash();
+              return;
             }
             LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
           }
@@ -295,16 +299,16 @@ final class DrillTests {
 
   private void awaitRecord(Duration limit, String failure)
       throws IOException, InterruptedException {
-    MonoTime start = MonoClock.SYSTEM.now();
+    MonoTime start = cluster.host().now();
     await(limit, failure, () -> audit.hasWrittenAfter(start));
   }
 
   /** Adds the cluster's most serious error, which is usually the cause. */
   private void await(Duration limit, String failure, StorageTools.Check check)
       throws IOException, InterruptedException {
-    MonoTime end = MonoClock.SYSTEM.now().plus(limit);
+    MonoTime end = cluster.host().now().plus(limit);
     while (!check.passes()) {
-      if (end.before(MonoClock.SYSTEM.now())) {
+      if (end.before(cluster.host().now())) {
         throw new IOException(
             failure
                 + cluster.status().errors().stream()
@@ -312,7 +316,7 @@ final class DrillTests {
                     .map(error -> ": " + error.text())
                     .orElse(""));
       }
-      Thread.sleep(Duration.ofSeconds(1));
+      cluster.host().sleep(Duration.ofSeconds(1));
     }
   }
 }

@@ -1,6 +1,5 @@
 package ha.vm.drill;
 
-import ha.agents.command.MonoClock;
 import ha.api.job.VolumeRequest;
 import ha.jobs.NodeHandlers;
 import ha.model.MonoTime;
@@ -70,7 +69,7 @@ record DrillVm(DrillClient cluster, DrillDetail drill) {
 
   /** Both servers run this step, so that either may be lost. Only the first online one acts. */
   private void cleanUp() throws IOException, InterruptedException {
-    MonoTime end = MonoClock.SYSTEM.now().plus(FOR_SERVER);
+    MonoTime end = cluster.host().now().plus(FOR_SERVER);
     ResourceId volume = new ResourceId(VmSpec.defaultVolume(drill.vm().value()));
     StorageTools.await(() -> {
       ClusterRecord record = cluster.record();
@@ -87,7 +86,7 @@ record DrillVm(DrillClient cluster, DrillDetail drill) {
       // A server that is only booting would otherwise keep its replica.
       return cluster.host().state().recent()
           && online.indexOf(cluster.run().self()) == 0
-          && (end.before(MonoClock.SYSTEM.now())
+          && (end.before(cluster.host().now())
               || (online.size() == 2
                   && record.activeJob(volume).isEmpty()
                   && cluster.status().settled()));

@@ -1,28 +1,28 @@
 package ha.vm.drill;
 
-import ha.agents.command.MonoClock;
 import ha.agents.ip.PacketSocket;
-import ha.model.job.DrillDetail;
 import ha.model.system.OptionalFiles;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Receives the guest's broadcasts on this server's bridge, as a user on the network would. */
-final class RecordListener implements AutoCloseable {
+public final class RecordListener implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration POLL = Duration.ofMillis(20);
 
   private volatile boolean closed;
 
-  RecordListener(DrillDetail drill, RecordAudit audit) throws IOException {
+  public RecordListener(String bridge, Consumer<byte[]> receiver) throws IOException {
     String index =
-        OptionalFiles.anyText(Path.of("/sys/class/net", drill.bridge(), "ifindex"))
-            .orElseThrow(() -> new IOException("the bridge " + drill.bridge() + " does not exist"));
+        OptionalFiles.anyText(Path.of("/sys/class/net", bridge, "ifindex"))
+            .orElseThrow(() -> new IOException("the bridge " + bridge + " does not exist"));
     PacketSocket socket = PacketSocket.open(DrillGuest.ETHER_TYPE, Integer.parseInt(index.strip()));
     Thread.ofPlatform()
         .daemon()
@@ -30,19 +30,19 @@ final class RecordListener implements AutoCloseable {
         .start(() -> {
           try (socket) {
             while (!closed) {
-              receive(socket, new DrillGuest(drill.id()), audit);
+              receive(socket, receiver);
               LockSupport.parkNanos(POLL.toNanos());
             }
           }
         });
   }
 
-  private static void receive(PacketSocket socket, DrillGuest guest, RecordAudit audit) {
+  private static void receive(PacketSocket socket, Consumer<byte[]> receiver) {
     try {
       for (Optional<byte[]> packet = socket.receive();
           packet.isPresent();
           packet = socket.receive()) {
-        guest.read(packet.get()).ifPresent(record -> audit.accept(record, MonoClock.SYSTEM.now()));
+        receiver.accept(packet.get());
       }
     } catch (IOException e) {
       // The silence counts as an interruption.

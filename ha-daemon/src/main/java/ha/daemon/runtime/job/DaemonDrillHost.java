@@ -1,5 +1,6 @@
 package ha.daemon.runtime.job;
 
+import ha.agents.command.MonoClock;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.NodeAttributes;
@@ -10,6 +11,7 @@ import ha.api.Reply;
 import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.DaemonTasks;
 import ha.jobs.ClusterApi;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.job.DrillDetail;
 import ha.model.job.JobAction;
@@ -19,14 +21,21 @@ import ha.setup.doctor.FailurePrediction.FailedPart;
 import ha.setup.doctor.FailurePredictor;
 import ha.setup.doctor.PredictionFacts;
 import ha.vm.drill.DrillHost;
+import ha.vm.drill.RecordListener;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Gives a drill this daemon's API, and the predictions of {@code hactl doctor}. */
 record DaemonDrillHost(DaemonApi api, DaemonTasks tasks) implements DrillHost {
+  private static final int KILLED = 137;
+
   private static final Map<JobAction, FailedPart> PARTS =
       Map.of(
           JobAction.DRILL_CRASH,
@@ -74,6 +83,26 @@ record DaemonDrillHost(DaemonApi api, DaemonTasks tasks) implements DrillHost {
             new DrillPrediction(
                 one.text(), one.vmsOnNode() == FailurePrediction.VmOutcome.CONTINUE))
         .findFirst();
+  }
+
+  @Override
+  public Closeable listen(String bridge, Consumer<byte[]> receiver) throws IOException {
+    return new RecordListener(bridge, receiver);
+  }
+
+  @Override
+  public void crash() {
+    Runtime.getRuntime().halt(KILLED);
+  }
+
+  @Override
+  public MonoTime now() {
+    return MonoClock.SYSTEM.now();
+  }
+
+  @Override
+  public void sleep(Duration time) throws InterruptedException {
+    Thread.sleep(time);
   }
 
   private Reply<NodeCheckup> checkup(NodeName node) {
