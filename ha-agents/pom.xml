@@ -38,7 +38,8 @@
             <id>default-test</id>
             <configuration><excludedGroups>namespace</excludedGroups></configuration>
           </execution>
-          <!-- What a thread inside a namespace starts is inside too, and stays: the carriers of virtual threads are. So these have a process of their own. -->
+          <!-- Threads that start in a network namespace stay there, including the carriers of virtual threads.
+               These tests therefore get their own JVM. -->
           <execution>
             <id>namespaces</id>
             <goals><goal>test</goal></goals>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>ha-api</artifactId>
   <name>ha-api</name>
-  <description>What hactl and had say to each other: records, and the client over a Unix socket</description>
+  <description>The requests and responses of the API, and a client for the Unix socket</description>
 
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>

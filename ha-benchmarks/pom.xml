@@ -8,7 +8,7 @@
   </parent>
   <artifactId>ha-benchmarks</artifactId>
   <name>ha-benchmarks</name>
-  <description>How long the engine takes, measured with JMH; built by bin/bench only</description>
+  <description>JMH benchmarks of the scheduler, which only bin/bench builds</description>
 
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-pacemaker</artifactId></dependency>

@@ -8,13 +8,13 @@
   </parent>
   <artifactId>ha-checks</artifactId>
   <name>ha-checks</name>
-  <description>Style that is executable: module table, formatting, tidiness</description>
+  <description>Checks of the architecture, the sources and the documentation</description>
 
   <properties>
-    <!-- This module is built last, and would leave a processor idle. -->
+    <!-- This module is built last, so a single thread would leave a CPU idle. -->
     <test.classes>concurrent</test.classes>
     <test.threads>2</test.threads>
-    <!-- google-java-format reaches into the compiler. -->
+    <!-- google-java-format uses internal classes of the compiler. -->
     <formatter.jvm.args>
       --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
@@ -34,7 +34,7 @@
   </profiles>
 
   <dependencies>
-    <!-- These two need all others, so that everything that is checked has been compiled. -->
+    <!-- These two depend on all other modules, so Maven compiles the whole product before the checks run. -->
     <dependency><groupId>ha</groupId><artifactId>ha-manual</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>

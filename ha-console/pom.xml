@@ -8,7 +8,7 @@
   </parent>
   <artifactId>ha-console</artifactId>
   <name>ha-console</name>
-  <description>The pages of the web console, as the browser gets them</description>
+  <description>The static files of the web console</description>
 
   <build>
     <plugins>
@@ -17,7 +17,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Preact's plain scripts: its modules find each other by an import map only, which is an inline script. -->
+            <!-- Uses Preact's UMD build. Its ES modules need an inline import map, which our Content-Security-Policy forbids. -->
             <id>preact</id>
             <phase>generate-resources</phase>
             <goals><goal>unpack</goal></goals>

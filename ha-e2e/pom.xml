@@ -8,7 +8,7 @@
   </parent>
   <artifactId>ha-e2e</artifactId>
   <name>ha-e2e</name>
-  <description>Real daemons, real processes, real faults: what happened is checked afterwards</description>
+  <description>End-to-end tests with real daemons</description>
 
   <properties>
     <test.classes>concurrent</test.classes>
@@ -29,7 +29,7 @@
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.openapiprocessor</groupId><artifactId>openapi-parser</artifactId><version>${openapi-parser.version}</version><scope>test</scope></dependency>
     <dependency>
-      <!-- Only for the script of axe-core that it holds. -->
+      <!-- The tests use only the axe-core script from this jar. -->
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
       <version>${axe.version}</version>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>ha-manual</artifactId>
   <name>ha-manual</name>
-  <description>Writes the manual pages and what shells complete while the distribution is built; no part of it</description>
+  <description>Generates the man pages and the shell completion during the build</description>
 
   <profiles>
     <profile>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>ha-pacemaker</artifactId>
   <name>ha-pacemaker</name>
-  <description>Reads Pacemaker's configuration, moves it over, and compares plans with Pacemaker's</description>
+  <description>Imports Pacemaker configurations, and compares plans with Pacemaker's</description>
 
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-policy-engine</artifactId></dependency>

@@ -8,10 +8,8 @@
   </parent>
   <artifactId>ha-picocli</artifactId>
   <name>ha-picocli</name>
-  <!--
-    As released, picocli's classes are in the format of Java 5. The JVM keeps no classes that old in its start-up
-    cache and loads and verifies them at each start: a third of the time of a short hactl command.
-  -->
+  <!-- The released jar has Java 5 class files, which the JVM's startup cache does not accept.
+       Loading and verifying them would take a third of the time of a short hactl command. -->
   <description>picocli, compiled for this version of Java from its released sources</description>
 
   <build>
@@ -44,7 +42,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Not our code: without our checks. -->
+          <!-- Our warnings and static analysis do not apply to third-party code. -->
           <proc>none</proc>
           <showWarnings>false</showWarnings>
           <failOnWarning>false</failOnWarning>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>ha-policy-engine</artifactId>
   <name>ha-policy-engine</name>
-  <description>Decides what runs where: decide(definitions, snapshot, instant) -> plan</description>
+  <description>The scheduler, which computes a plan from the configuration and the cluster state</description>
 
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>ha-setup</artifactId>
   <name>ha-setup</name>
-  <description>From machines to nodes: what hactl init and hactl join look at, ask and do</description>
+  <description>The logic of hactl init, join and doctor</description>
 
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>

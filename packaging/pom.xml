@@ -9,12 +9,12 @@
   <artifactId>ha-distribution</artifactId>
   <packaging>pom</packaging>
   <name>ha-distribution</name>
-  <description>What is installed: packages (.deb, .rpm), archives with and without Java, and all unpacked in target/ha for bin/hactl and bin/had</description>
+  <description>The .deb and .rpm packages, the archives, and the unpacked distribution in target/ha</description>
 
   <properties>
-    <!-- Whom users of the packages write to, for you to set: -Dpackages.maintainer="NAME &lt;ADDRESS>" -->
+    <!-- The contact address in the packages. Set it with -Dpackages.maintainer="NAME <ADDRESS>". -->
     <packages.maintainer>Built from the sources of ha &lt;nobody@ha.invalid></packages.maintainer>
-    <!-- For another processor type than this machine's: the directory jmods of a JDK 25 for that. -->
+    <!-- To build for another CPU architecture, set this to the jmods directory of a JDK 25 for it. -->
     <runtime.jmods/>
     <packages.compression>gzip</packages.compression>
     <packages>${project.build.directory}/packages</packages>
@@ -41,7 +41,7 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Everything in lib is on the class path: a jar of yesterday's version must not stay. -->
+            <!-- Removes the jars of earlier builds, because every jar in lib is on the class path. -->
             <id>unpacked</id>
             <phase>prepare-package</phase>
             <goals><goal>clean</goal></goals>
@@ -120,7 +120,7 @@
                   <arg value="${packages.version}"/>
                   <arg value="${project.build.outputTimestamp}"/>
                 </exec>
-                <!-- By which bin/lib/launch.sh knows whether a start-up cache is of these jars. -->
+                <!-- bin/lib/launch.sh uses this checksum to detect an outdated startup cache. -->
                 <checksum algorithm="SHA-256" totalproperty="fingerprint" todir="${project.build.directory}/checksums">
                   <fileset dir="${project.build.directory}/ha/lib"/>
                 </checksum>
@@ -129,7 +129,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- By the Java that the product runs on; Maven's own may be older. -->
+            <!-- A script generates the man pages with JDK 25, because Maven may run on an older Java. -->
             <id>manual</id>
             <phase>${documents.phase}</phase>
             <goals><goal>run</goal></goals>
@@ -248,7 +248,7 @@
           <skipSigning>true</skipSigning>
           <generateDefaultSourcePackage>false</generateDefaultSourcePackage>
           <packager>${packages.maintainer}</packager>
-          <!-- It knows no modes of files, so those that are not as usual come from lists that packages/lay-out made. -->
+          <!-- The plugin ignores file modes on disk. These are the defaults, and packages/lay-out lists the exceptions. -->
           <defaultRuleset>usual</defaultRuleset>
           <rulesets>
             <ruleset>
@@ -360,7 +360,7 @@
 
   <profiles>
     <profile>
-      <!-- With the profile quick, for bin/hactl and bin/had in a checkout: only the programs in target/ha. -->
+      <!-- Used by bin/hactl and bin/had in a checkout. Builds only the programs in target/ha. -->
       <id>launcher</id>
       <properties>
         <documents.phase>none</documents.phase>

@@ -13,7 +13,7 @@
   </properties>
 
   <dependencies>
-    <!-- What the daemon brings along is not packed into the jar. -->
+    <!-- The daemon provides this library, so the plugin does not include it. -->
     <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId><version>1.2.0-SNAPSHOT</version><scope>provided</scope></dependency>
   </dependencies>
 </project>
