@@ -44,7 +44,7 @@
             <id>namespaces</id>
             <goals><goal>test</goal></goals>
             <configuration>
-              <groups>namespace</groups>
+              <groups>namespace &amp; (${groups})</groups>
               <properties>
                 <configurationParameters>junit.jupiter.execution.parallel.enabled = false</configurationParameters>
               </properties>

@@ -26,13 +26,6 @@
     </formatter.jvm.args>
   </properties>
 
-  <profiles>
-    <profile>
-      <id>quick</id>
-      <properties><maven.test.skip>true</maven.test.skip></properties>
-    </profile>
-  </profiles>
-
   <dependencies>
     <!-- These two depend on all other modules, so Maven compiles the whole product before the checks run. -->
     <dependency><groupId>ha</groupId><artifactId>ha-manual</artifactId><scope>test</scope></dependency>

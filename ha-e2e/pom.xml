@@ -15,13 +15,6 @@
     <test.threads>3</test.threads>
   </properties>
 
-  <profiles>
-    <profile>
-      <id>quick</id>
-      <properties><maven.test.skip>true</maven.test.skip></properties>
-    </profile>
-  </profiles>
-
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-daemon</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-cli</artifactId><scope>test</scope></dependency>
@@ -49,14 +42,6 @@
             <!-- There is no target/classes: this module has tests only. -->
             <arg>-Xlint:-path</arg>
           </compilerArgs>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Takes two minutes of its own: lab/postgresql runs it. -->
-          <excludes><exclude>**/PostgresqlTest.java</exclude></excludes>
         </configuration>
       </plugin>
       <plugin>

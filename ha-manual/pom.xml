@@ -10,13 +10,6 @@
   <name>ha-manual</name>
   <description>Generates the man pages and the shell completion during the build</description>
 
-  <profiles>
-    <profile>
-      <id>quick</id>
-      <properties><maven.test.skip>true</maven.test.skip></properties>
-    </profile>
-  </profiles>
-
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId></dependency>

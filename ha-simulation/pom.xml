@@ -16,13 +16,6 @@
     <test.threads>2</test.threads>
   </properties>
 
-  <profiles>
-    <profile>
-      <id>quick</id>
-      <properties><maven.test.skip>true</maven.test.skip></properties>
-    </profile>
-  </profiles>
-
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-daemon</artifactId></dependency>
   </dependencies>

@@ -366,7 +366,6 @@
         <documents.phase>none</documents.phase>
         <archive.phase>none</archive.phase>
       </properties>
-      <build><directory>${project.basedir}/target</directory></build>
     </profile>
   </profiles>
 </project>

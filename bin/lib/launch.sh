@@ -41,7 +41,7 @@ build() {
   export JAVA_HOME="$java_home" # The compiler then runs inside Maven.
   echo "Building ha with Maven. The first build also downloads libraries. Log: $root/target/build.log" >&2
   rm -f "$home/lib/fingerprint"
-  run_maven "$root/target/build.log" -Pquick,launcher -Dmaven.test.skip=true -pl packaging -am package
+  run_maven "$root/target/build.log" -Plauncher -Dmaven.test.skip=true -pl packaging -am package
 }
 
 # Sets class_path, in the same order each time: a start-up cache is bound to it.

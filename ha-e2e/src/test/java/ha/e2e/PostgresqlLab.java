@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Two PostgreSQL servers that replicate, run by the distribution's own agent; {@code
  * lab/postgresql} runs it. Needs root and Debian's packages postgresql and resource-agents.
  */
-class PostgresqlTest {
+class PostgresqlLab {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 
   @Test
