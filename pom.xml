@@ -54,7 +54,8 @@
     <warnings.are.errors>true</warnings.are.errors>
     <!-- Maven itself may run on an older Java than the compiler. -->
     <compiler.fork>true</compiler.fork>
-    <compiler.checks>-proc:none</compiler.checks>
+    <!-- The profile analysis replaces this default option of javac with Error Prone. -->
+    <compiler.checks>-implicit:class</compiler.checks>
 
     <jgroups.version>5.5.7.Final</jgroups.version>
     <jackson.version>3.2.4</jackson.version>
@@ -86,6 +87,7 @@
     <!-- The JUnit tag expression that selects the tests. Override it as in -Dgroups=slow. -->
     <groups>!(slow | packages | root)</groups>
     <coverage.agent/>
+    <coverage.report>own</coverage.report>
     <!-- The options of every test JVM. A module may append more. -->
     <test.jvm.args>@{coverage.agent} --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.args>
     <!-- A module sets "concurrent" to run its test classes in parallel. -->
@@ -164,7 +166,6 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>properties-maven-plugin</artifactId><version>1.2.1</version></plugin>
         <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version></plugin>
-        <plugin><groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.16</version></plugin>
         <plugin><groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.15</version></plugin>
         <plugin><groupId>de.dentrassi.maven</groupId><artifactId>rpm</artifactId><version>1.13.0</version></plugin>
         <plugin>
@@ -188,6 +189,14 @@
             <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
               <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
             </statelessTestsetReporter>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.jacoco</groupId>
+          <artifactId>jacoco-maven-plugin</artifactId>
+          <version>0.8.16</version>
+          <configuration>
+            <outputDirectory>${project.build.directory}/coverage/${coverage.report}</outputDirectory>
           </configuration>
         </plugin>
       </plugins>

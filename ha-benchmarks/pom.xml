@@ -10,11 +10,6 @@
   <name>ha-benchmarks</name>
   <description>JMH benchmarks of the scheduler, which only bin/bench builds</description>
 
-  <properties>
-    <!-- JMH generates code with an annotation processor. -->
-    <compiler.checks>-proc:full</compiler.checks>
-  </properties>
-
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-pacemaker</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
