@@ -18,6 +18,7 @@
 
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-daemon</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ class RunAsTest {
   }
 
   @Test
+  @NeedsRoot
   void programRunsAsTheUserWithItsGroupsAndHome() throws Exception {
     Needs.root();
     Path who = writableByAll();
@@ -45,6 +47,7 @@ class RunAsTest {
   }
 
   @Test
+  @NeedsRoot
   void commandsRunAsTheUser() throws Exception {
     Needs.root();
     Path who = writableByAll();
@@ -59,6 +62,7 @@ class RunAsTest {
   }
 
   @Test
+  @NeedsRoot
   void stopNeedsNobodyWhoKnowsTheUser() throws Exception {
     Needs.root();
     Path who = writableByAll();

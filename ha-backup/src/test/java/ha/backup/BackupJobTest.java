@@ -29,6 +29,7 @@ import ha.model.job.JobState;
 import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
 import ha.model.system.FileTree;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backup and prune jobs, and their schedule. */
+@NeedsPackages
 final class BackupJobTest extends BackupJobFixture {
   BackupJobTest(@TempDir Path root) throws IOException {
     super(root);

@@ -18,6 +18,7 @@ import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobState;
 import ha.model.json.Json;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs that find and repair damage in the repository. */
+@NeedsPackages
 final class BackupRepairTest extends BackupJobFixture {
   BackupRepairTest(@TempDir Path root) throws IOException {
     super(root);

@@ -15,6 +15,7 @@ import ha.backup.restic.ResticRepositories;
 import ha.backup.restic.TestRepository;
 import ha.model.backup.RepositoryAddress;
 import ha.model.message.Coded;
+import ha.testing.NeedsPackages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node's part of {@code hactl vm backup setup}, with real restic. */
+@NeedsPackages
 final class RepositoryConnectorTest {
   private final TestRepository node;
   private final RepositoryConnector connector;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.system.FileOwner;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Root does not run a Java that it found by searching if another user can change it. */
+@NeedsRoot
 class FindJavaTest {
   /** No real Java is new enough, so only the one below HOME can be chosen. */
   private static final String SEARCH =

@@ -27,6 +27,7 @@ import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.plan.Plan;
 import ha.model.yaml.YamlReader;
+import ha.testing.Slow;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * That thread neither parses configurations nor computes previews.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Slow
 final class CallBudgetTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final int RESOURCES = 5000;

@@ -33,6 +33,7 @@ import ha.model.ledger.EntryLimits;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
 import ha.policy.Scheduler;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.Test;
  * Sends generated requests through every endpoint and role into the cores of three nodes, with the
  * real scheduler. {@code -Drequests=N} sets their number and {@code -Dseed=N} the first seed.
  */
+@Slow
 final class GeneratedRequestsTest {
   private static final int REQUESTS = Integer.getInteger("requests", 1500);
   private static final long FIRST_SEED = Long.getLong("seed", 1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.NodeName;
 import ha.policy.Scheduler;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * The heartbeat thread must handle each event within one heartbeat, regardless of the size of the
  * configuration. Three nodes start thousands of resources.
  */
+@Slow
 final class ManyResourcesTest {
   private static final List<NodeName> NODES =
       List.of(new NodeName("alice"), new NodeName("bob"), new NodeName("carol"));

@@ -8,6 +8,7 @@ import ha.api.AlertMessage;
 import ha.cli.ExitCode;
 import ha.model.definition.AlertKind;
 import ha.model.json.Json;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A failover sends an alert. {@code lab/alerts} covers more cases. */
+@Slow
 class AlertsTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 

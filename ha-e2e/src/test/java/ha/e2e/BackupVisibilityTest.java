@@ -8,6 +8,7 @@ import ha.api.AlertMessage;
 import ha.cli.ExitCode;
 import ha.e2e.Requires.HostFeature;
 import ha.model.json.Json;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Real daemons with real restic report their backups to a browser, a webhook and {@code hactl}. */
 @TakesLong
+@NeedsPackages
 class BackupVisibilityTest {
   private static final String PASSWORD = "a password for tests";
   private static final String RUN = "vm backup run --cluster-files";

@@ -10,6 +10,8 @@ import ha.api.Reply;
 import ha.cli.Hactl;
 import ha.e2e.Requires.HostFeature;
 import ha.model.json.Json;
+import ha.testing.NeedsPackages;
+import ha.testing.NeedsRoot;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +29,7 @@ import picocli.CommandLine;
 /** The console's pages in a real browser, served by real daemons. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TakesLong
+@NeedsPackages
 class ConsolePagesTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);
 
@@ -460,6 +463,7 @@ class ConsolePagesTest {
   }
 
   @Test
+  @NeedsRoot
   @Requires(HostFeature.ROOT)
   void viewerSeesAllAndIsOfferedNothing(TestCluster cluster) {
     Browser browser = loggedIn(cluster, "alice");

@@ -19,6 +19,8 @@ import ha.model.NodeName;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
 import ha.model.snapshot.Standing;
+import ha.testing.NeedsPackages;
+import ha.testing.Slow;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +38,7 @@ import org.openqa.selenium.Keys;
 
 /** Tokens on real daemons: the servers alice and bob, and the witness carol. */
 @TakesLong
+@Slow
 class ConsoleTokenTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3, Site.Fencing.WITNESS);
 
@@ -185,6 +188,7 @@ class ConsoleTokenTest {
 
   @Test
   @Requires(HostFeature.BROWSER)
+  @NeedsPackages
   void browserLogsInAndContinuesOnTheOtherServer(TestCluster cluster) {
     try (Browser browser = new Browser()) {
       TokenSecret token = create(cluster, "phone", AccessRole.OPERATOR);

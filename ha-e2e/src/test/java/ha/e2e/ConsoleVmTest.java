@@ -7,6 +7,7 @@ import ha.api.Order;
 import ha.api.ResourceStatus.State;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +20,7 @@ import org.openqa.selenium.Keys;
 
 /** A real QEMU guest on two nodes with libvirt and SSH, administered from a real browser. */
 @TakesLong
+@NeedsRoot
 class ConsoleVmTest {
   @RegisterExtension
   static final ClusterGuard GUARD = new ClusterGuard(2, Site.Fencing.BMC, TestNode::hasLibvirt);

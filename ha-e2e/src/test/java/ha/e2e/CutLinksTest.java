@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.fencing.ipmi.sim.BmcFaults;
 import ha.model.snapshot.Standing;
+import ha.testing.NeedsRoot;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The nodes keep running, but their packets are dropped. */
 @TakesLong
+@NeedsRoot
 class CutLinksTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);
 

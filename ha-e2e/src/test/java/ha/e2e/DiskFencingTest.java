@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ClusterStatus;
 import ha.e2e.Requires.HostFeature;
+import ha.testing.NeedsRoot;
+import ha.testing.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two nodes without any BMC: each has a watchdog, and a slot on a shared disk. */
+@Slow
 class DiskFencingTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2, Site.Fencing.DISK);
 
@@ -29,6 +32,7 @@ class DiskFencingTest {
   /** Without a network, the nodes share only the disk. One of them must continue unharmed. */
   @Test
   @Requires(HostFeature.LINK_CUTS)
+  @NeedsRoot
   void inAPartitionOneNodeIsFencedThroughTheDisk(TestCluster cluster) {
     String before = cluster.webNode();
     long boots = cluster.resets();

@@ -3,12 +3,15 @@ package ha.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.e2e.Requires.HostFeature;
+import ha.testing.NeedsPackages;
+import ha.testing.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
 /** The user learns that a live migration has ended in a restart. */
 @TakesLong
+@Slow
 class FailedMigrationTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 
@@ -24,6 +27,7 @@ class FailedMigrationTest {
 
   @Test
   @Requires(HostFeature.BROWSER)
+  @NeedsPackages
   void theConsoleReportsTheRestart(TestCluster cluster) {
     try (Browser browser = new Browser()) {
       addGuest(cluster, "mail");

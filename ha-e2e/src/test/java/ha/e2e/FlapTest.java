@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.e2e.history.Happening;
 import ha.e2e.history.Happening.Kind;
+import ha.testing.NeedsRoot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code lab/flaps} runs that in a network namespace.
  */
 @Isolated("who is back in time decides who lives")
+@NeedsRoot
 class FlapTest {
   private static final int FLAPS = Integer.getInteger("e2e.flaps", 3);
   private static final Duration SHORTEST = Duration.ofMillis(500);

@@ -4,12 +4,14 @@ import static ha.e2e.TestCluster.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A follower's disk is full. */
+@NeedsRoot
 class FullDiskTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);
 

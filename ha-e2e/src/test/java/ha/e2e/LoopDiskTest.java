@@ -2,11 +2,13 @@ package ha.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.testing.NeedsRoot;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two nodes that share a block device and nothing else; each has a watchdog. */
+@NeedsRoot
 class LoopDiskTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2, Site.Fencing.LOOP_DISK);
 

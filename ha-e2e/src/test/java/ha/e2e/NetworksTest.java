@@ -8,6 +8,7 @@ import ha.api.ClusterStatus;
 import ha.api.Order;
 import ha.api.Reply;
 import ha.model.NodeName;
+import ha.testing.NeedsRoot;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests misconfigured networks: a closed firewall, and a path that drops large packets. */
 @Timeout(300)
+@NeedsRoot
 class NetworksTest {
   private static final NodeName BOB = new NodeName("bob");
   private static final String DEAF =

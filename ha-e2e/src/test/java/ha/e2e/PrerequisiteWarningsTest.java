@@ -3,6 +3,7 @@ package ha.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ResourceStatus.State;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Missing prerequisites are reported before a change, and the user can continue anyway. */
+@Slow
 class PrerequisiteWarningsTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 

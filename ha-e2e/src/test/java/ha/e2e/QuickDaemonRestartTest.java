@@ -2,10 +2,12 @@ package ha.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.testing.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A daemon crashes and restarts before the watchdog of its node expires. */
+@Slow
 class QuickDaemonRestartTest {
   @RegisterExtension
   static final ClusterGuard GUARD = new ClusterGuard(3, Site.Fencing.PATIENT_WATCHDOG);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ClusterStatus;
 import ha.membership.links.KeyFile;
 import ha.membership.links.LinksException;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Daemons that must not join are rejected, and both sides report the reason. */
+@Slow
 class RejectedDaemonsTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.Endpoints;
 import ha.api.Queries;
 import ha.cli.ExitCode;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A cluster loses all its state and keys, and is restored from its backups. */
+@Slow
 class RestoreTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 

@@ -13,6 +13,7 @@ import ha.model.job.Job;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobState;
 import ha.model.json.Json;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Real daemons back up their own files with real restic, on request and on a schedule. */
+@NeedsPackages
 class ScheduledBackupTest {
   private static final String PASSWORD = "canary-backup-9fQ2";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ClusterStatus;
 import ha.cli.ExitCode;
 import ha.model.snapshot.Standing;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Rotates the key and the passwords of two nodes and a witness while resources run. */
+@Slow
 class SecretChangesTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3, Site.Fencing.WITNESS);
 

@@ -7,6 +7,7 @@ import ha.api.Endpoints;
 import ha.api.Queries;
 import ha.model.NodeName;
 import ha.model.json.Json;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** During a whole failover, passwords and the cluster's key are seen nowhere (safety rule S12). */
+@Slow
 class SecretsTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 

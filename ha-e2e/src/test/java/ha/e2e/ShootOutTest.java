@@ -2,6 +2,7 @@ package ha.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.testing.NeedsRoot;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * instead of OpenIPMI's. {@code lab/shoot-out} runs this in a network namespace.
  */
 @Isolated("a second decides who of the two lives")
+@NeedsRoot
 class ShootOutTest {
   private static final int CUTS = Integer.getInteger("e2e.cuts", 3);
 

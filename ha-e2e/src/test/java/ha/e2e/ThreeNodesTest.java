@@ -15,6 +15,7 @@ import ha.fencing.ipmi.sim.BmcFaults;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.snapshot.Standing;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests daemon crashes, freezes, power losses and leader failures with three nodes. */
 @TakesLong
+@Slow
 class ThreeNodesTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);
 

@@ -21,6 +21,8 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.snapshot.Standing;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +65,7 @@ class TwoNodesTest {
   }
 
   @Test
+  @Slow
   void aClusterShutdownMovesNothingAndEndsWithTheNextStart(TestCluster cluster) {
     cluster.awaitWhole();
     String leader = cluster.leader();
@@ -83,6 +86,7 @@ class TwoNodesTest {
   }
 
   @Test
+  @Slow
   void dryFenceTestPowersNothingOff(TestCluster cluster) {
     cluster.awaitWhole();
     String asked = cluster.leader();
@@ -103,6 +107,7 @@ class TwoNodesTest {
   }
 
   @Test
+  @Slow
   void aBmcThatCallsALivingNodeOffFailsTheTest(TestCluster cluster) {
     cluster.awaitWhole();
     String asked = cluster.leader();
@@ -120,6 +125,7 @@ class TwoNodesTest {
   }
 
   @Test
+  @Slow
   void realFenceTestRebootsTheTarget(TestCluster cluster) {
     cluster.awaitWhole();
     String target = cluster.webNode();
@@ -154,6 +160,7 @@ class TwoNodesTest {
 
   /** A fence agent that writes to a file simulates a fabric fencing device. */
   @Test
+  @NeedsPackages
   void nodesUnfenceThemselvesBeforeAnyResourceStarts(TestCluster cluster) throws IOException {
     Needs.program(Path.of("/usr/sbin/fence_dummy"), "fence-agents");
     String leader = cluster.leader();
@@ -187,6 +194,7 @@ class TwoNodesTest {
   }
 
   @Test
+  @Slow
   void staleNodeThatIsStartedFirstWaitsForTheLastMan(TestCluster cluster) {
     TestNode stale = cluster.nodes().getFirst();
     TestNode last = cluster.nodes().getLast();
@@ -224,6 +232,7 @@ class TwoNodesTest {
   }
 
   @Test
+  @Slow
   void lastManThatIsStartedFirstLeadsAlone(TestCluster cluster) {
     TestNode stale = cluster.nodes().getFirst();
     TestNode last = cluster.nodes().getLast();
@@ -243,6 +252,7 @@ class TwoNodesTest {
   }
 
   @Test
+  @Slow
   void bothStoppedAndStartedAtOnce(TestCluster cluster) {
     long revision = cluster.applyWith(cluster.leader(), "pair");
     List<CompletableFuture<Integer>> ends =
@@ -255,6 +265,7 @@ class TwoNodesTest {
   }
 
   @Test
+  @Slow
   void frozenNodeThatCannotBeFencedDoesNotActOnItsOldView(TestCluster cluster) {
     String victim = cluster.webNode();
     TestNode node = cluster.node(victim);
@@ -279,6 +290,7 @@ class TwoNodesTest {
 
   /** One monitor timeout is not a failure, and one failed stop does not cause a fence. */
   @Test
+  @Slow
   void oneMonitorTimeoutOrStopFailureCausesNoFence(TestCluster cluster) throws IOException {
     long fencings = cluster.nodes().stream().mapToLong(n -> cluster.fencings(n.name())).sum();
     Path tough = cluster.site().root().resolve("tough");

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ClusterStatus;
 import ha.api.NodeStatus;
 import ha.api.Product;
+import ha.testing.Slow;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A new version is installed on all nodes, and one command activates it. */
+@Slow
 class UpgradeCommandTest {
   private static final String OLD = "0.0.1";
 

@@ -8,6 +8,7 @@ import ha.api.Order;
 import ha.api.ResourceStatus;
 import ha.model.NodeName;
 import ha.model.snapshot.Standing;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests a rolling upgrade while resources run; see docs/guides/operations/upgrade.md. */
+@Slow
 class UpgradeTest {
   @RegisterExtension
   static final ClusterGuard GUARD = new ClusterGuard(2, Site.Fencing.BMC, node -> node.knows(0));

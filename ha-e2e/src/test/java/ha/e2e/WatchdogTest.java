@@ -1,10 +1,13 @@
 package ha.e2e;
 
 import ha.e2e.Requires.HostFeature;
+import ha.testing.NeedsRoot;
+import ha.testing.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes without any BMC: the others rely on each one's watchdog. */
+@Slow
 class WatchdogTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3, Site.Fencing.WATCHDOG);
 
@@ -26,6 +29,7 @@ class WatchdogTest {
 
   @Test
   @Requires(HostFeature.LINK_CUTS)
+  @NeedsRoot
   void nodeThatIsCutOffIsResetAndItsServiceRunsElsewhere(TestCluster cluster) {
     String victim = cluster.webNode();
     try (Cuts cuts = Cuts.none(cluster.site())) {

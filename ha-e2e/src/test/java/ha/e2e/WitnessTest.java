@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ClusterStatus;
 import ha.e2e.Requires.HostFeature;
+import ha.testing.NeedsRoot;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two nodes with BMCs, and a third daemon that is only a witness. */
+@Slow
 class WitnessTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3, Site.Fencing.WITNESS);
 
@@ -86,6 +89,7 @@ class WitnessTest {
 
   @Test
   @Requires(HostFeature.LINK_CUTS)
+  @NeedsRoot
   void oneContinuesWithTheWitnessAfterAPartition(TestCluster cluster) {
     String witness = witness(cluster);
     String one = cluster.nodes().getFirst().name();
@@ -108,6 +112,7 @@ class WitnessTest {
 
   @Test
   @Requires(HostFeature.LINK_CUTS)
+  @NeedsRoot
   void withoutTheWitnessOneServerSurvivesAPartition(TestCluster cluster) {
     String witness = witness(cluster);
     String one = cluster.nodes().getFirst().name();

@@ -17,6 +17,7 @@ import ha.model.DeviceId;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.SourcePosition;
 import ha.model.plan.PlannedAction.FenceMode;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ import org.slf4j.LoggerFactory;
  * environments of all processes, in the most verbose log, and in all string forms and results.
  */
 @Isolated("others use the same password, and write logs")
+@NeedsPackages
 class PasswordLeakTest {
   private final Path directory;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.cli.Hactl;
 import ha.model.yaml.YamlReader;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,6 +45,7 @@ class ManualTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"groff -man -ww -Tutf8 -z", "mandoc -Tlint -Wstyle"})
+  @NeedsPackages
   void formattersReportNoWarnings(String reader) throws Exception {
     List<String> command = List.of(reader.split(" "));
     boolean installed = Files.isExecutable(Path.of("/usr/bin", command.getFirst()));

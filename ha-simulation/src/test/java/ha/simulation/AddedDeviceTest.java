@@ -11,6 +11,7 @@ import ha.model.DeviceId;
 import ha.model.json.Json;
 import ha.simulation.cluster.VolumeWorkload;
 import ha.simulation.world.Machine;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A witness, a fence disk or an outlet causes no outage that the plain pair avoids. */
+@Slow
 final class AddedDeviceTest {
   @ParameterizedTest
   @EnumSource(names = {"WITNESS", "FENCE_DISK", "OUTLET"})

@@ -18,6 +18,7 @@ import ha.model.job.JobState;
 import ha.simulation.VolumeJobsTest.Trouble;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedStorage;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Backup and prune jobs on a simulated cluster, with a fault at each step. */
+@Slow
 final class BackupJobsTest {
   private static final ResourceId VM = new ResourceId("web");
   private static final String YAML =

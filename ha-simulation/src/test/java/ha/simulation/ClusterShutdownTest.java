@@ -17,6 +17,7 @@ import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.time.Dice;
 import ha.simulation.world.Machine;
 import ha.simulation.world.Trouble;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code hactl shutdown --all} on random clusters, and the boot that follows. */
+@Slow
 final class ClusterShutdownTest {
   private static final Duration DEADLINE = Duration.ofMinutes(2);
   private static final long SEED = Long.getLong("from", 1);

@@ -10,6 +10,7 @@ import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.world.Machine;
 import ha.simulation.world.Trouble;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The live migration of a VM on its own volume, with a power loss at each step and with random
  * faults.
  */
+@Slow
 final class HandoverTest {
   private static final ResourceId VM = new ResourceId("vm");
 

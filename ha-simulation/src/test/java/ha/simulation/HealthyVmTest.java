@@ -15,6 +15,7 @@ import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedVolume;
 import ha.simulation.world.Weakness;
 import ha.simulation.world.World;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs with several VMs. {@code bin/simulate --vms} runs any number of seeds. */
+@Slow
 final class HealthyVmTest {
   private static Simulation.Order order(long seed, Variant variant) {
     return new Simulation.Order(

@@ -3,6 +3,7 @@ package ha.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.simulation.oracle.Violation;
+import ha.testing.Slow;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each outage on its own, with the product's safeguards and without one of them. */
+@Slow
 final class OutageTest {
   private static final int MAX_SEEDS = 2000;
 

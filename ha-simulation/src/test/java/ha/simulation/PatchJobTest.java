@@ -12,6 +12,7 @@ import ha.model.job.JobAction;
 import ha.model.job.JobState;
 import ha.model.job.PatchDetail;
 import ha.simulation.world.Machine;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Patch day on a simulated cluster, whose servers really leave and rejoin. */
+@Slow
 final class PatchJobTest {
   private static final ResourceId VM = new ResourceId("web");
   private static final VolumeRequest PATCH =

@@ -7,6 +7,7 @@ import ha.simulation.fault.Fault.Kind;
 import ha.simulation.oracle.Violation;
 import ha.simulation.world.SimulatedVolume;
 import ha.simulation.world.Weakness;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs with a volume. {@code bin/simulate --volume} runs any number of seeds. */
+@Slow
 final class ReplicaSafetyTest {
   private static final int MAX_SEEDS = 40;
 

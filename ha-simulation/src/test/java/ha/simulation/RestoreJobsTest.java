@@ -33,6 +33,7 @@ import ha.simulation.VolumeJobsTest.Trouble;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedStorage;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores and restore tests on a simulated cluster, with a fault at each step. */
+@Slow
 final class RestoreJobsTest {
   private static final ResourceId VM = new ResourceId("web");
   private static final ResourceId VOLUME = new ResourceId("web-disk");

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.simulation.year.SimulatedYear;
 import ha.simulation.year.SimulatedYear.Incident;
+import ha.testing.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Short runs of the year: each incident alone, and then all of them. */
+@Slow
 final class SimulatedYearTest {
   @Test
   void theMonthlyVerificationDelaysNoBackup() {

@@ -2,6 +2,7 @@ package ha.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.testing.Slow;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,12 +18,14 @@ final class SimulationTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 4, 5, 6, 7, 9, 10, 11, 12, 13, 14, 15, 16})
+  @Slow
   void theRulesAreKept(long seed) {
     assertThat(run(seed, 0, Variant.SOUND).violation()).isEmpty();
   }
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {3, 8})
+  @Slow
   void theSameSeedIsTheSameRun(long seed) {
     Run one = run(seed, 0, Variant.SOUND);
     Run two = run(seed, 0, Variant.SOUND);
@@ -34,10 +37,17 @@ final class SimulationTest {
   /** Every fault may hit the witness: it is cut off, dies, sleeps, its disk is slow or full. */
   @ParameterizedTest(name = "seed {0}, with a witness")
   @ValueSource(longs = {1, 2, 3, 4, 910054, 7800006})
+  @Slow
   void theRulesAreKeptWithAWitness(long seed) {
     Simulation.Order order =
         new Simulation.Order(seed, 0, true, Variant.SOUND, false, Optional.empty());
     assertThat(new Simulation(order).run().violation()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0} nodes")
+  @ValueSource(ints = {2, 3})
+  void aSmallClusterKeepsTheRules(int nodes) {
+    assertThat(run(17, nodes, Variant.SOUND).violation()).isEmpty();
   }
 
   @Test

@@ -25,6 +25,7 @@ import ha.simulation.VolumeJobsTest.Trouble;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedSnapshots;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The jobs of {@code hactl vm snapshot} on a simulated cluster, with a fault at each step. */
+@Slow
 final class SnapshotJobsTest {
   private static final ResourceId VM = new ResourceId("web");
   private static final ResourceId VOLUME = new ResourceId("web-disk");

@@ -19,6 +19,7 @@ import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.simulation.VolumeJobsTest.Trouble;
 import ha.simulation.world.Machine;
+import ha.testing.Slow;
 import ha.vm.VmPlanner;
 import ha.vm.job.VmJobs;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The jobs for a typed VM on a simulated cluster, with a fault at each step. */
+@Slow
 final class VmJobsTest {
   private static final ResourceId VM = new ResourceId("web");
   private static final ResourceId VOLUME = new ResourceId("web-disk");

@@ -26,6 +26,7 @@ import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.world.Machine;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The job runner on simulated clusters, with a fault at each step of each job. */
+@Slow
 final class VolumeJobsTest {
   private static final long GIB = 1L << 30;
   private static final int ALTERNATING = -1;

@@ -2,6 +2,7 @@ package ha.specs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The models satisfy their properties, and their broken variants do not. */
+@Slow
 class ModelsTest {
   private static final Path MANUAL = Path.of("../docs/development/specifications.md");
 

@@ -7,12 +7,14 @@ import ha.agents.AgentResult;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Bind mounts, configured as for fstab(5) and the OCF agent. */
+@NeedsRoot
 class BindTest extends AgentContract {
   @Override
   protected Calls prepare() throws Exception {

@@ -13,6 +13,7 @@ import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.Scripts;
 import ha.agents.ip.Namespace;
+import ha.testing.NeedsRoot;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag(Namespace.TAG)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@NeedsRoot
 abstract class FilesystemContract extends AgentContract {
   /** Long enough for a failing stop to find the cause, even on a busy host. */
   private static final Duration A_FEW_LOOKS = Duration.ofSeconds(3);

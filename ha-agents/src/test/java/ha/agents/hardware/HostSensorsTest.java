@@ -9,6 +9,7 @@ import ha.model.MonoTime;
 import ha.model.hardware.SensorReading;
 import ha.posix.ProgramFiles;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,6 +153,7 @@ class HostSensorsTest {
   }
 
   @Test
+  @NeedsPackages
   void theRealSmartctlAcceptsTheOptions() throws Exception {
     String program = "/usr/sbin/smartctl";
     Needs.that(Files.exists(Path.of(program)), "the package smartmontools is not installed");

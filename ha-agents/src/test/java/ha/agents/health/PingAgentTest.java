@@ -11,6 +11,7 @@ import ha.agents.Operation;
 import ha.agents.builtin.BuiltInProvider;
 import ha.agents.ip.Namespace;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs in a network namespace in which only the loopback interface responds. */
 @Tag(Namespace.TAG)
+@NeedsRoot
 class PingAgentTest extends AgentContract {
   private static Optional<Namespace> network = Optional.empty();
 

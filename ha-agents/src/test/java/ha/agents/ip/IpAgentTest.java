@@ -17,6 +17,7 @@ import ha.agents.command.MonoClock;
 import ha.model.MonoTime;
 import ha.model.Term;
 import ha.model.definition.AgentRef;
+import ha.testing.NeedsRoot;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses two connected network namespaces: this node and a neighbor. */
 @Tag(Namespace.TAG)
+@NeedsRoot
 class IpAgentTest extends AgentContract {
   private static final String ADDRESS = "10.99.0.77";
   private static final String ADDRESS6 = "fd99::77";

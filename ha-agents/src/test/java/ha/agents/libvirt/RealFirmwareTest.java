@@ -27,6 +27,7 @@ import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,6 +58,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
+@NeedsRoot
 final class RealFirmwareTest {
   private static final Duration LONG = Duration.ofMinutes(2);
   private static final ResourceId WEB = new ResourceId("web");

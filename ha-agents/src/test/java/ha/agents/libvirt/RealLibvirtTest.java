@@ -19,6 +19,7 @@ import ha.model.ResourceId;
 import ha.model.definition.MigrationSettings;
 import ha.model.ledger.DiskOverlay;
 import ha.model.vm.MigrationProgress;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The agent against two real libvirt daemons and an emulated guest. */
 @Timeout(300)
+@NeedsPackages
 final class RealLibvirtTest extends TwoLibvirtHosts {
   @Test
   void shutsDownWithThePowerButtonAndReportsUtilization() throws Exception {

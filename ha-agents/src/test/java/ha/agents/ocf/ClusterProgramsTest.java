@@ -11,6 +11,7 @@ import ha.model.NodeName;
 import ha.model.definition.AgentRef;
 import ha.model.snapshot.Standing;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,6 +138,7 @@ class ClusterProgramsTest {
 
   /** galera uses these before it bootstraps a database, and pgsql to get its node name. */
   @Test
+  @NeedsPackages
   void ocfShellFunctionsFindTheHelperPrograms() throws Exception {
     String functions = "/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs";
     Needs.file(functions, "resource-agents");

@@ -11,6 +11,7 @@ import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.MonoClock;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * {@code ocf:heartbeat:IPaddr2} of Debian's package resource-agents, in a network namespace of its
  * own.
  */
+@NeedsRoot
 class DebianAddressTest extends AgentContract {
   private static final String SCRIPT = "/usr/lib/ocf/resource.d/heartbeat/IPaddr2";
   private static final String NAMESPACE = "ha-agents-" + ProcessHandle.current().pid();

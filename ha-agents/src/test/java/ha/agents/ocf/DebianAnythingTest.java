@@ -4,12 +4,14 @@ import ha.agents.AgentContract;
 import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 
 /** {@code ocf:heartbeat:anything} of Debian's package resource-agents. */
+@NeedsRoot
 class DebianAnythingTest extends AgentContract {
   @BeforeAll
   static void installed() {

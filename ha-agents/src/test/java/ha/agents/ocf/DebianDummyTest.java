@@ -4,10 +4,12 @@ import ha.agents.AgentContract;
 import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 
 /** {@code ocf:heartbeat:Dummy} of Debian's package resource-agents. */
+@NeedsPackages
 class DebianDummyTest extends AgentContract {
   @BeforeAll
   static void installed() {

@@ -9,6 +9,7 @@ import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.filesystem.LoopDevice;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ocf:heartbeat:Filesystem} of Debian's package resource-agents on a loop device. */
+@NeedsRoot
 class DebianFilesystemTest extends AgentContract {
   @TempDir static Path disks;
   private static Optional<LoopDevice> device = Optional.empty();

@@ -7,6 +7,7 @@ import ha.agents.AgentMetadata;
 import ha.agents.Agents;
 import ha.model.definition.AgentRef;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads the description of every OCF agent that Debian's packages have put onto this machine. */
+@NeedsPackages
 class DebianMetadataTest {
   @TempDir Path directory;
 

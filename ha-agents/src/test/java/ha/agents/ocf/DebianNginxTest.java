@@ -8,6 +8,7 @@ import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** {@code ocf:heartbeat:nginx} of Debian's package resource-agents with the real server. */
+@NeedsRoot
 class DebianNginxTest extends AgentContract {
   private static int port;
 

@@ -8,6 +8,7 @@ import ha.agents.AgentResult;
 import ha.agents.Operation;
 import ha.model.snapshot.Standing;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ocf:heartbeat:pgsql} with two real servers that replicate, one of which dies. */
+@NeedsRoot
 class DebianPostgresqlTest {
   private static final String SCORE = "promotion-db";
   private static final int PATIENCE = 12;

@@ -9,12 +9,14 @@ import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** {@code ocf:pacemaker:Stateful} of Debian's package pacemaker-resource-agents. */
+@NeedsPackages
 class DebianStatefulTest extends AgentContract {
   @BeforeAll
   static void installed() {

@@ -13,6 +13,7 @@ import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.Scripts;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * {@code ocf:heartbeat:VirtualDomain} of Debian's package resource-agents, with a fake {@code
  * virsh} that keeps a file for each VM on each host.
  */
+@NeedsRoot
 class DebianVirtualDomainTest extends AgentContract {
   @BeforeAll
   static void installed() throws IOException {

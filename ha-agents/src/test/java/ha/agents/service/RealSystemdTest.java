@@ -19,6 +19,7 @@ import ha.agents.executor.PlainOrders;
 import ha.model.NodeName;
 import ha.model.plan.PlannedAction;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests against a private instance of systemd that runs in its own namespaces. */
+@NeedsRoot
 class RealSystemdTest extends AgentContract {
   private static final String RUNTIME = "/run/manager";
   private static final String MANAGER =

@@ -7,6 +7,7 @@ import ha.agents.AgentResult;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The agent against Debian's upsd and dummy-ups on the loopback interface. */
+@NeedsPackages
 class RealNutTest {
   @TempDir Path directory;
   private final List<Process> processes = new ArrayList<>();

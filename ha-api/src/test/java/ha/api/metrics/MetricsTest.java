@@ -7,6 +7,7 @@ import ha.api.ClusterStatus;
 import ha.api.MetricFacts;
 import ha.testing.GoldenFiles;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +79,7 @@ class MetricsTest {
   }
 
   @Test
+  @NeedsPackages
   void promtoolReportsOnlyInheritedFindings() throws Exception {
     assertThat(promtool(text(), "check", "metrics")).isEqualTo(INHERITED);
   }
@@ -131,6 +133,7 @@ class MetricsTest {
   }
 
   @Test
+  @NeedsPackages
   void exampleAlertRulesPassTheirTests() throws Exception {
     assertThat(promtool("", "check", "rules", "alerts.yml")).contains("SUCCESS");
     assertThat(promtool("", "test", "rules", "alerts-test.yml")).endsWith("SUCCESS");

@@ -12,6 +12,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ha.agents.Tools;
 import ha.backup.restic.ResticException.ResticFailure;
 import ha.model.backup.StoredBackup;
+import ha.testing.Needs;
+import ha.testing.NeedsPackages;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real restic on a NAS that has lost or damaged a file, or has become read-only. */
+@NeedsPackages
 final class DamagedRepositoryTest {
   private static final Instant AT = Instant.parse("2026-03-01T02:00:00Z");
   private static final byte[] DATA = random(1 << 20);
@@ -141,8 +145,9 @@ final class DamagedRepositoryTest {
   /** Version 0.18 retries its lock file for 15 minutes. */
   @Test
   @Timeout(120)
+  @NeedsRoot
   void aReadOnlyFileSystemCanBeRestoredFrom() throws Exception {
-    TestRepository.needRoot();
+    Needs.root();
     Path disk = Files.createDirectory(node.root.resolve("nas"));
     node.run(Tools.command("mount", "-t", "tmpfs", "-o", "size=4m", "test", disk.toString()));
     try {

@@ -20,6 +20,9 @@ import ha.model.backup.BackupFile;
 import ha.model.backup.BackupManifest;
 import ha.model.backup.StoredBackup;
 import ha.model.system.PrivateFiles;
+import ha.testing.Needs;
+import ha.testing.NeedsPackages;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client with real restic and a repository in a directory. */
+@NeedsPackages
 final class ResticTest {
   private static final Instant AT = Instant.parse("2026-03-01T02:00:00Z");
   private static final byte[] DATA = random((9 << 20) + 4096);
@@ -100,9 +104,10 @@ final class ResticTest {
 
   /** Given the path of a device, restic stores no data and exits with 0. */
   @Test
+  @NeedsRoot
   void theContentOfABlockDeviceIsStoredWithoutItsMetadata() throws Exception {
-    TestRepository.needRoot();
-    TestRepository.need(Files.exists(Path.of("/dev/loop-control")), "there are no loop devices");
+    Needs.root();
+    Needs.that(Files.exists(Path.of("/dev/loop-control")), "there are no loop devices");
     String image = node.source(DATA).path().toString();
     String device = node.run(Tools.command("losetup", "--find", "--show", "--read-only", image));
     try {
@@ -179,8 +184,9 @@ final class ResticTest {
   }
 
   @Test
+  @NeedsRoot
   void aFullRepositoryLosesNothing() throws Exception {
-    TestRepository.needRoot();
+    Needs.root();
     Path disk = Files.createDirectory(node.root.resolve("small"));
     node.run(Tools.command("mount", "-t", "tmpfs", "-o", "size=2m", "test", disk.toString()));
     try {

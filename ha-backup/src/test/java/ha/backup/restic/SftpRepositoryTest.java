@@ -14,6 +14,8 @@ import ha.backup.RepositoryConnector.ConnectedRepository;
 import ha.backup.restic.ResticException.ResticFailure;
 import ha.model.backup.RepositoryAddress;
 import ha.model.backup.StoredBackup;
+import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real restic and ssh, with an SSH server on loopback. */
+@NeedsRoot
 final class SftpRepositoryTest {
   private static final String SSHD = "/usr/sbin/sshd";
 
@@ -37,8 +40,8 @@ final class SftpRepositoryTest {
 
   SftpRepositoryTest(@TempDir Path root) throws IOException {
     node = new TestRepository(root);
-    TestRepository.need(Tools.find(SSHD).isPresent(), "install openssh-server");
-    TestRepository.needRoot();
+    Needs.that(Tools.find(SSHD).isPresent(), "install openssh-server");
+    Needs.root();
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
       port = free.getLocalPort();
     }

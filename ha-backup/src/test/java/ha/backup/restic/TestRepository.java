@@ -56,18 +56,9 @@ public final class TestRepository implements Commands {
   private final Commands real = CommandRunner.system(CommandJournal.none());
 
   public TestRepository(Path root) {
-    need(Tools.find("restic").isPresent(), "install restic");
+    Needs.that(Tools.find("restic").isPresent(), "install restic");
     this.root = root;
     repositories = new ResticRepositories(this, root.resolve("etc"), root.resolve("work"));
-  }
-
-  /** Skips the test, but never in CI. */
-  public static void need(boolean present, String reason) {
-    Needs.that(present, reason);
-  }
-
-  public static void needRoot() {
-    need(System.getProperty("user.name").equals("root"), "the test must run as root");
   }
 
   /**

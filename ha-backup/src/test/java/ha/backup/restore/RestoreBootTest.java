@@ -28,6 +28,8 @@ import ha.model.job.RestoreTestDetail;
 import ha.model.key.Keys;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageHost;
+import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The restore test with real restic, FUSE and QEMU. Only libvirt's report is a stub. */
 @Timeout(180)
 @SuppressWarnings("NullAway.Init")
+@NeedsRoot
 final class RestoreBootTest {
   private static final int DISK_BYTES = 1 << 20;
 
@@ -62,8 +65,8 @@ final class RestoreBootTest {
 
   @BeforeAll
   static void needsTheTools() {
-    TestRepository.needRoot();
-    TestRepository.need(
+    Needs.root();
+    Needs.that(
         Stream.of("fusermount", "qemu-system-x86_64", "as").allMatch(p -> Tools.find(p).isPresent())
             && Files.exists(Path.of("/dev/fuse")),
         "install fuse3, qemu-system-x86 and binutils");
@@ -111,7 +114,7 @@ final class RestoreBootTest {
   void startsUefiWithItsVariables() throws Exception {
     settings = "firmware: uefi";
     Path variables = Path.of("/usr/share/OVMF/OVMF_VARS_4M.fd");
-    TestRepository.need(Files.exists(variables), "install ovmf");
+    Needs.that(Files.exists(variables), "install ovmf");
     firmware.add(Files.readAllBytes(variables));
     start(guest(), "10s", manifest -> manifest);
     assertThat(finish().cause()).contains("the guest agent did not answer within 10s");
@@ -119,7 +122,7 @@ final class RestoreBootTest {
   }
 
   private byte[] tpm() throws Exception {
-    TestRepository.need(Tools.find("swtpm_setup").isPresent(), "install swtpm-tools");
+    Needs.that(Tools.find("swtpm_setup").isPresent(), "install swtpm-tools");
     Path state = directory.resolve("tpm");
     node.run(Tools.command("swtpm_setup", "--tpm2", "--tpmstate", "file://" + state));
     return Arrays.copyOf(Files.readAllBytes(state), DISK_BYTES);

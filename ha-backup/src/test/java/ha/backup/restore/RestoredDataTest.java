@@ -15,6 +15,9 @@ import ha.model.backup.BackupManifest;
 import ha.model.json.Json;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageTools.StorageTask;
+import ha.testing.Needs;
+import ha.testing.NeedsPackages;
+import ha.testing.NeedsRoot;
 import ha.vm.copy.NewDiskWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Gets data back from a real repository: onto a new disk, and with the commands of the manual. */
 @Timeout(180)
 @SuppressWarnings("NullAway.Init")
+@NeedsPackages
 final class RestoredDataTest {
   private static final int MIB = 1 << 20;
   private static final byte[] IMAGE = TestRepository.random(2 * MIB + 4096);
@@ -89,9 +93,10 @@ final class RestoredDataTest {
 
   /** debugfs takes the place of guestfish, which must boot a VM. */
   @Test
+  @NeedsRoot
   void theManualReadsOneFileFromTheMountedRepository() throws Exception {
-    TestRepository.needRoot();
-    TestRepository.need(
+    Needs.root();
+    Needs.that(
         Stream.of("fusermount", "debugfs").allMatch(program -> Tools.find(program).isPresent())
             && Files.exists(Path.of("/dev/fuse")),
         "install fuse3 and e2fsprogs");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import ha.testing.Slow;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A short, repeatable run of every fuzz target. {@code bin/fuzz} does the long runs with Jazzer.
  */
+@Slow
 class FuzzTargetsTest {
   private static final int ROUNDS = Integer.getInteger("fuzz.rounds", 60);
   private static final long SEED = Long.getLong("fuzz.seed", 1);

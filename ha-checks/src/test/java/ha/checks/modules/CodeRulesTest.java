@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -111,14 +112,14 @@ class CodeRulesTest {
         .hasMessageContaining("ha-typo");
   }
 
-  private static JavaClasses sample(String name) {
-    return new ClassFileImporter().importPackages(SAMPLES + "." + name);
+  /** Imports directories, because an import of packages searches every jar on the class path. */
+  private static JavaClasses sample(String... names) {
+    Path samples = Path.of("target/test-classes", SAMPLES.split("\\."));
+    return new ClassFileImporter().importPaths(Arrays.stream(names).map(samples::resolve).toList());
   }
 
   private static String findings(ArchRule rule, String... names) {
-    String[] packages =
-        Arrays.stream(names).map(name -> SAMPLES + "." + name).toArray(String[]::new);
-    JavaClasses classes = new ClassFileImporter().importPackages(packages);
+    JavaClasses classes = sample(names);
     return String.join("\n", rule.evaluate(classes).getFailureReport().getDetails());
   }
 }

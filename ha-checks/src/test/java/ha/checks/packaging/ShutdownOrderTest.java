@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.checks.Project;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks with systemd's own dependency resolver that had starts after the storage and the
  * hypervisor, and therefore stops before them. No unit is started.
  */
+@NeedsPackages
 final class ShutdownOrderTest {
   private static final Path ANALYZE = Path.of("/usr/bin/systemd-analyze");
 

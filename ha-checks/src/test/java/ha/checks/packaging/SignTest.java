@@ -3,6 +3,7 @@ package ha.checks.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code packaging/sign}, with a key that exists only during the test. */
+@NeedsPackages
 class SignTest {
   private static final String SCRIPT =
       """

@@ -3,9 +3,11 @@ package ha.checks.tidy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.checks.Project;
+import ha.testing.Slow;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -14,7 +16,13 @@ class TidyTest {
   private static final Project PROJECT = withoutSamples(Project.thisOne());
 
   static Stream<String> rules() {
-    return Rules.ALL.keySet().stream();
+    return Rules.ALL.keySet().stream().filter(name -> !name.equals("formatted"));
+  }
+
+  @Test
+  @Slow
+  void sourcesAreFormatted() {
+    projectFollowsTheRule("formatted");
   }
 
   @ParameterizedTest(name = "{0}")

@@ -15,6 +15,7 @@ import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
 import ha.model.definition.AccessRole;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -110,6 +111,7 @@ final class ApiLimitsTest {
   }
 
   @Test
+  @NeedsRoot
   void aUserWithTooManyConnectionsIsRefusedAndRootIsNot() throws Exception {
     assumeRoot();
     serve(new SocketUsers("alice"), NEVER);
@@ -143,6 +145,7 @@ final class ApiLimitsTest {
   }
 
   @Test
+  @NeedsRoot
   void rootIsAnsweredWhileTheUserDirectoryHangs() throws Exception {
     assumeRoot();
     List<String> hanging = List.of("sh", "-c", "exec sleep 100");

@@ -20,6 +20,7 @@ import ha.core.call.ApiReply;
 import ha.model.json.Json;
 import ha.posix.SystemCall;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,6 +129,7 @@ final class ApiServerTest {
   }
 
   @Test
+  @NeedsRoot
   void othersAreAdmittedWithTheirGroups() throws Exception {
     Needs.root();
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));

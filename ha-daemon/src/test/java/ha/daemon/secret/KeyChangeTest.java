@@ -24,6 +24,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.json.Json;
 import ha.model.snapshot.Standing;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,6 +180,7 @@ class KeyChangeTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Slow
   void interruptedRotationCanBeFinishedFromAnyNode(boolean onlyAnswerLost) throws Exception {
     for (int step = 0; step < STEPS; step++) {
       for (NodeName again : ALL) {

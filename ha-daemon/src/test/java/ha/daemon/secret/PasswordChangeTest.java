@@ -32,6 +32,7 @@ import ha.model.definition.FenceDeviceDefinition;
 import ha.model.json.Json;
 import ha.model.system.PrivateFiles;
 import ha.model.yaml.YamlReader;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -234,6 +235,7 @@ class PasswordChangeTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Slow
   void interruptedChangeKeepsTheLoginWorkingAndCanBeRepeated(boolean onlyAnswerLost)
       throws Exception {
     for (int step = 0; step < STEPS; step++) {

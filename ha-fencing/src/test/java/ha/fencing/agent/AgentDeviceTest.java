@@ -19,6 +19,7 @@ import ha.model.DeviceId;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.SourcePosition;
 import ha.posix.ProgramFiles;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,6 +104,7 @@ class AgentDeviceTest {
   }
 
   @Test
+  @NeedsPackages
   void fenceIpmilanEndToEnd() {
     Programs.need("fence_ipmilan", "fence-agents");
     Programs.need("ipmitool", "ipmitool");
@@ -135,6 +137,7 @@ class AgentDeviceTest {
   }
 
   @Test
+  @NeedsPackages
   void fenceDummyEndToEnd() throws IOException {
     Programs.need("fence_dummy", "fence-agents");
     Path status = Files.writeString(directory.resolve("status"), "on");
@@ -145,6 +148,7 @@ class AgentDeviceTest {
   }
 
   @Test
+  @NeedsPackages
   void metadataOfInstalledAgentsIsRead() {
     Programs.need("fence_ipmilan", "fence-agents");
     AgentPrograms programs = new AgentPrograms(AgentPrograms.DIRECTORIES);
@@ -313,6 +317,7 @@ class AgentDeviceTest {
   }
 
   @Test
+  @NeedsPackages
   void missingAsOffDoesNotConfirmAnUnknownNode() throws IOException {
     String knowing = METADATA.replace("power_wait", "missing_as_off");
     FenceDevice device =

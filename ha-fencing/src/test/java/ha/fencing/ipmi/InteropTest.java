@@ -12,6 +12,7 @@ import ha.fencing.device.FenceResult;
 import ha.fencing.device.PowerState;
 import ha.fencing.ipmi.sim.BmcFaults;
 import ha.fencing.ipmi.sim.PowerSwitch;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -77,6 +78,7 @@ class InteropTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3", "17"})
+  @NeedsPackages
   void ipmitoolWorksWithTheSimulatedBmc(String suite) throws Exception {
     Programs.need("ipmitool", "ipmitool");
     assertThat(ipmitool(suite, "chassis", "power", "status").output()).contains("is on");
@@ -91,6 +93,7 @@ class InteropTest {
   }
 
   @Test
+  @NeedsPackages
   void ipmitoolNegotiatesTheBestSuite() throws Exception {
     Programs.need("ipmitool", "ipmitool");
     Ran ran =
@@ -113,6 +116,7 @@ class InteropTest {
   }
 
   @Test
+  @NeedsPackages
   void ipmitoolIsRefusedWithAnotherPassword() throws Exception {
     Programs.need("ipmitool", "ipmitool");
     rig.faults(BmcFaults.of(f -> f.wrongPassword = true));
@@ -121,6 +125,7 @@ class InteropTest {
   }
 
   @Test
+  @NeedsPackages
   void fenceIpmilanWorksWithTheSimulatedBmc() throws Exception {
     Programs.need("fence_ipmilan", "fence-agents");
     String input =
@@ -135,6 +140,7 @@ class InteropTest {
   }
 
   @Test
+  @NeedsPackages
   void clientWorksWithIpmiSim() throws IOException {
     Programs.need("ipmi_sim", "openipmi");
     try (IpmiSim sim = IpmiSim.of(directory.resolve("sim"), rig.power)) {
@@ -157,6 +163,7 @@ class InteropTest {
   }
 
   @Test
+  @NeedsPackages
   void ipmiSimTakesAnotherPassword() throws IOException {
     Programs.need("ipmi_sim", "openipmi");
     try (IpmiSim sim = IpmiSim.of(directory.resolve("sim"), rig.power)) {
@@ -171,6 +178,7 @@ class InteropTest {
   }
 
   @Test
+  @NeedsPackages
   void ipmiSimWithAShortPasswordTakesAnother() throws IOException {
     Programs.need("ipmi_sim", "openipmi");
     Path simulator = directory.resolve("sim");
@@ -182,6 +190,7 @@ class InteropTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"sixteen-or-fewer", "twenty-bytes-exactly", "short"})
+  @NeedsPackages
   void simulatedBmcTakesAnotherPassword(String fresh) throws Exception {
     takesAnotherPassword(rig.bmc.port(), fresh);
     Programs.need("ipmitool", "ipmitool");
@@ -229,6 +238,7 @@ class InteropTest {
   }
 
   @Test
+  @NeedsPackages
   void powerUpThatIpmiSimForgetsIsRepeated() throws IOException {
     Programs.need("ipmi_sim", "openipmi");
     Hasty power = new Hasty();
@@ -241,6 +251,7 @@ class InteropTest {
   }
 
   @Test
+  @NeedsPackages
   void causesAreTheSameWithIpmiSim() throws IOException {
     Programs.need("ipmi_sim", "openipmi");
     AtomicInteger readings = new AtomicInteger();

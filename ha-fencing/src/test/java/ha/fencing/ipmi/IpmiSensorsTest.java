@@ -16,6 +16,7 @@ import ha.fencing.ipmi.sim.BmcFaults;
 import ha.fencing.ipmi.sim.SimulatedSensors.Part;
 import ha.fencing.sensors.SensorState;
 import ha.model.hardware.SensorReading.Component;
+import ha.testing.NeedsPackages;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -143,6 +144,7 @@ class IpmiSensorsTest {
   }
 
   @Test
+  @NeedsPackages
   void ipmitoolReadsTheSimulatedSensors() throws Exception {
     rig.bmc.sensors.fail(Part.POWER_SUPPLY_2);
     rig.bmc.sensors.fail(Part.TEMPERATURE);
@@ -155,6 +157,7 @@ class IpmiSensorsTest {
   }
 
   @Test
+  @NeedsPackages
   void theClientAndIpmitoolAgreeOnIpmiSim() throws Exception {
     Programs.need("ipmi_sim", "openipmi");
     String emulation =

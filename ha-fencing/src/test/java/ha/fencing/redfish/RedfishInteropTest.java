@@ -6,6 +6,7 @@ import ha.fencing.Programs;
 import ha.fencing.ipmi.Rig;
 import ha.fencing.redfish.sim.RedfishQuirk;
 import ha.model.json.Json;
+import ha.testing.NeedsPackages;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ class RedfishInteropTest extends RedfishFixture {
   }
 
   @Test
+  @NeedsPackages
   void fenceRedfishReboots() throws Exception {
     Programs.need("fence_redfish", "fence-agents");
     enable(RedfishQuirk.CHUNKED, RedfishQuirk.ANSWERS_WITH_TASK, RedfishQuirk.REDIRECTS);
@@ -38,6 +40,7 @@ class RedfishInteropTest extends RedfishFixture {
   }
 
   @Test
+  @NeedsPackages
   void redfishtoolPowersOffInASession() throws Exception {
     Programs.need("redfishtool", "redfishtool");
     enable(RedfishQuirk.SESSIONS_ONLY, RedfishQuirk.ACTION_INFO);

@@ -3,6 +3,7 @@ package ha.fencing.watchdog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ final class RealTimePriorityTest {
 
   /** systemd creates such a group on RHEL 8 as soon as any unit has a CPU setting. */
   @Test
+  @NeedsRoot
   void aCpuGroupWithoutRealTimeBudgetIsNoObstacle() throws IOException, InterruptedException {
     Path root = Path.of("/sys/fs/cgroup/cpu");
     assumeTrue(

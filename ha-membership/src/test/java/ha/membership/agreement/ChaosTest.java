@@ -2,6 +2,7 @@ package ha.membership.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks safety and eventual recovery under seeded random faults. */
+@Slow
 final class ChaosTest {
   private static final int SEEDS = Integer.getInteger("agreement.seeds", 150);
   private static final int FROM = Integer.getInteger("agreement.from", 0);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import ha.membership.links.LinkStatus.Direction;
 import ha.model.NodeName;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Tests two nodes over links that are lossy, one-way or limited to a small MTU. */
 @Timeout(180)
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class BadPathTest {
   private static final Duration SOON = Duration.ofSeconds(60);
   private static final NodeName B = new NodeName("b");

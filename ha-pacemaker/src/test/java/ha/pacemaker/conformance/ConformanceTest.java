@@ -9,6 +9,7 @@ import ha.pacemaker.cib.CibDates;
 import ha.pacemaker.cib.CibReader;
 import ha.pacemaker.report.CorpusJson;
 import ha.policy.Scheduler;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ import tools.jackson.databind.ObjectMapper;
  * repository: {@code HA_SCHEDULER_CORPUS} names their folder. Fails when agreement drops below the
  * figures in {@code conformance.properties}.
  */
+@Slow
 final class ConformanceTest {
   private static final Instant SOME_DAY = Instant.parse("2026-01-01T00:00:00Z");
   private static final List<String> KINDS =

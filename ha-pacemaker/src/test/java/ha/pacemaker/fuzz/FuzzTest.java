@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.pacemaker.conformance.Comparison;
 import ha.pacemaker.conformance.Difference;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -56,6 +57,7 @@ final class FuzzTest {
   }
 
   @Test
+  @NeedsPackages
   void agreesWithThePeerOnMostSeeds() throws IOException {
     Needs.that(Peer.present(), "no crm_simulate (Debian package pacemaker-cli-utils)");
     assertThat(Peer.present()).as("CI must have crm_simulate").isTrue();
@@ -69,6 +71,7 @@ final class FuzzTest {
   }
 
   @Test
+  @NeedsPackages
   void writesTheInputAndPacemakersPlanAsACorpus() throws IOException {
     Needs.that(Peer.present(), "no crm_simulate (Debian package pacemaker-cli-utils)");
     Path cib = Path.of("../config-examples/pacemaker-cib.xml");

@@ -12,6 +12,7 @@ import ha.model.yaml.write.YamlWriter;
 import ha.pacemaker.cib.CibDocument;
 import ha.pacemaker.report.CorpusJson;
 import ha.policy.Scheduler;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * Configurations of the scheduler corpus, imported, written, read back: the plan is the same as
  * before writing.
  */
+@Slow
 class ImportCorpusTest {
   private static final Instant SOME_DAY = Instant.parse("2026-01-01T00:00:00Z");
 

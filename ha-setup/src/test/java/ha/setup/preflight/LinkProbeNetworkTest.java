@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.model.json.Json;
 import ha.setup.preflight.LinkProbe.Heard;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Two machines with a cable between them, as network namespaces. */
+@NeedsRoot
 class LinkProbeNetworkTest {
   private static final String ALICE = "ha-" + ProcessHandle.current().pid() + "-trial-a";
   private static final String BOB = "ha-" + ProcessHandle.current().pid() + "-trial-b";

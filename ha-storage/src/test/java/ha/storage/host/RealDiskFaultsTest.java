@@ -25,6 +25,7 @@ import ha.model.ledger.OutdatedCause;
 import ha.model.volume.ManagedVolume;
 import ha.storage.feature.StorageFeature;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@NeedsRoot
 final class RealDiskFaultsTest {
   private static final ManagedVolume DB = TestVolumes.volume("db", 102);
   private static final List<ManagedVolume> ALL =

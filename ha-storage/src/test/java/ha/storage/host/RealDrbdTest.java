@@ -21,6 +21,7 @@ import ha.model.job.JobStep;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.storage.feature.StorageFeature;
+import ha.testing.NeedsRoot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@NeedsRoot
 final class RealDrbdTest extends EmulatedPair {
   private static final long MIB = 1 << 20;
   private static final ResourceId WEB = new ResourceId("web");

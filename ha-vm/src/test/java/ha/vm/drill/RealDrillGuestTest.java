@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.agents.command.MonoClock;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.DatagramPacket;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Boots the drill's guest in QEMU, and receives its Ethernet frames over loopback. */
+@NeedsPackages
 final class RealDrillGuestTest {
   private static final String QEMU = "/usr/bin/qemu-system-x86_64";
 

@@ -19,6 +19,8 @@ import ha.storage.host.SeedFile;
 import ha.storage.host.StorageTools;
 import ha.storage.host.StorageTools.StorageTask;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
+import ha.testing.NeedsRoot;
 import ha.vm.image.CopyTarget;
 import ha.vm.image.ImageTools;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +45,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Images and seeds, with the real {@code qemu-img} and {@code xorriso}. */
+@NeedsPackages
 final class ImageToolsTest {
   private static final int MIB = 1 << 20;
   private static final NodeName ALICE = new NodeName("alice");
@@ -199,6 +202,7 @@ final class ImageToolsTest {
   }
 
   @Test
+  @NeedsRoot
   void findsAnIsoOnlyIfQemuCanReachIt() throws Exception {
     Needs.that(System.getProperty("user.name").equals("root"), "needs root to act as QEMU's user");
     String iso = Files.write(directory.resolve("debian.iso"), new byte[MIB]).toString();

@@ -10,6 +10,7 @@ import ha.model.vm.FirmwareVolume;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageTools;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Creates firmware state with the real tools. A file stands for the device. */
+@NeedsPackages
 final class NewFirmwareTest {
   private final StorageTools tools =
       new StorageTools(new LocalStorageHost(CommandRunner.system(CommandJournal.none()), ""));

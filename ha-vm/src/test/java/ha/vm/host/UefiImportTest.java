@@ -12,6 +12,7 @@ import ha.storage.host.DiskFile;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageTools;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import ha.vm.IsolatedGuest;
 import ha.vm.image.EfiLoaders;
 import ha.vm.image.ImageTools;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks whose boot loader is only in a vendor's directory, with the real QEMU and OVMF. */
+@NeedsPackages
 final class UefiImportTest {
   private static final String LOADER = "\\EFI\\DEBIAN\\GRUBX64.EFI";
 

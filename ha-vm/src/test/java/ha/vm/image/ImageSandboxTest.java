@@ -7,6 +7,7 @@ import ha.model.system.PrivateFiles;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageTools;
 import ha.testing.Needs;
+import ha.testing.NeedsRoot;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@NeedsRoot
 final class ImageSandboxTest {
   @TempDir private Path directory;
 

@@ -11,6 +11,7 @@ import ha.model.vm.DiskImage.ImageFormat;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageTools;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Truncated and differencing images. For more cuts, set {@code cuts.seed} and {@code cuts}. */
+@NeedsPackages
 final class IncompleteImagesTest {
   private static final int MIB = 1 << 20;
   private static final NodeName ALICE = new NodeName("alice");

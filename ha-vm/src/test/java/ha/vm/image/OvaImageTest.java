@@ -10,6 +10,7 @@ import ha.model.vm.DiskImage;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageTools;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Disk images inside an OVA, with the real {@code qemu-img} and {@code tar}. */
+@NeedsPackages
 final class OvaImageTest {
 
   private static final int MIB = 1 << 20;
