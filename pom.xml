@@ -184,6 +184,8 @@
                 junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.threads}
               </configurationParameters>
             </properties>
+            <!-- Java passes arguments and variables in the locale's encoding; the daemon's unit sets the same. -->
+            <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- Reports name the case of a parameterized test, not its number. -->
             <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">

@@ -30,8 +30,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Java passes arguments and variables in the locale's encoding; the daemon's unit sets the same. -->
-          <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
         </configuration>
         <executions>

@@ -7,9 +7,9 @@
  * stores the results and reports them. {@link ha.core.controller.leader.Leadership} runs only on
  * the leader: it builds a snapshot from the reports, requests a plan and executes it.
  *
- * <p>{@link ha.core.controller.event.CoreEvent} and {@link ha.core.controller.event.CoreEffect}
- * are the inputs and outputs of the whole node. They share a package with the controller's own
- * events and effects, because a sealed type cannot span packages.
+ * <p>{@link ha.core.controller.event.CoreEvent} and {@link ha.core.controller.event.CoreEffect} are
+ * the inputs and outputs of the whole node. They share a package with the controller's own events
+ * and effects, because a sealed type cannot span packages.
  */
 @NullMarked
 package ha.core.controller;
