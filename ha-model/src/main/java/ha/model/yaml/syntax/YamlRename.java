@@ -36,7 +36,8 @@ public record YamlRename(YamlEdit edit) {
         new TreeMap<>(
             Comparator.comparingInt(SourcePosition::line).thenComparingInt(at -> -at.column()));
     written.putAll(words);
-    String[] lines = edit.text().split("\n", -1);
+    String yaml = edit.text();
+    String[] lines = yaml.split("\n", -1);
     written.forEach((at, word) -> {
       if (at.line() <= lines.length) {
         lines[at.line() - 1] = replaced(lines[at.line() - 1], at.column(), word);
