@@ -127,6 +127,7 @@ public final class NodeCore {
     agreement.setLossAnnotator(losses::annotate);
     agreement.setTakeoverVolumes(new TakeoverVolumes(self, controller, reader));
     agreement.setRestartPolicy(new VmRestartPolicy(controller));
+    handler.setConflictCheck(controller::conflictsWithPending);
     handler.feed().setBusySource(controller::busyResources);
     this.ledgerMaintenance = new LedgerMaintenance(seed, controller.record());
   }
@@ -361,6 +362,9 @@ public final class NodeCore {
       executeAll(handler.recorded(token, done, why, controller.record()));
     }
     toController(new ControllerEvent.AppendEnded(token));
+    if (done) {
+      executeAll(handler.resumeDeferred(this::apiView, now));
+    }
   }
 
   private void maintainLedger() {
@@ -478,9 +482,8 @@ public final class NodeCore {
                     e.lane(), () -> new CoreEvent.CallEvaluated(e.number(), e.work().get())));
         case ApiEffect.AskNodes e -> out.add(new CoreEffect.AskNodes(e.number(), e.what()));
         case ApiEffect.Commit e -> {
-          if (PromisedMigrations.movesResources(e.entries())) {
-            toController(new ControllerEvent.MoveAppended(e.token()));
-          }
+          boolean moves = PromisedMigrations.movesResources(e.entries());
+          toController(new ControllerEvent.RequestAppended(e.token(), e.entries(), moves));
           toAgreement(new AgreementEvent.Append(e.token(), e.entries()));
         }
         case ApiEffect.Bug e -> log(e.text());

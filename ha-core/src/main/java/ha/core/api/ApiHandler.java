@@ -22,6 +22,7 @@ import ha.core.controller.plan.Decider;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
 import ha.model.message.Fix;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -58,10 +60,12 @@ public final class ApiHandler {
   private final CallQueue queue = new CallQueue();
   private final TreeMap<Long, Waiting> waiting = new TreeMap<>();
   private final Map<Long, Recording> recording = new TreeMap<>();
+  private final List<DeferredCall> deferred = new ArrayList<>();
   private final PowerChecks powerChecks = new PowerChecks();
   private final Decider decider;
   private final ApplyHandler applyHandler;
   private final Function<ApiView, Optional<FailoverReadiness>> failover;
+  private Predicate<List<LedgerEntry>> conflicts = _ -> false;
   private long tokens;
 
   public ApiHandler(Decider decider, ApplyHandler applyHandler) {
@@ -83,6 +87,14 @@ public final class ApiHandler {
 
   /** A call that waits for its log entries to be committed. */
   private record Recording(long number, Lane lane, CallResult.ToCommit what) {}
+
+  /** A call that was evaluated against a state that uncommitted entries are about to change. */
+  private record DeferredCall(Queued queued, List<LedgerEntry> entries) {}
+
+  /** Sets the check of whether a call's entries must wait for uncommitted entries. */
+  public void setConflictCheck(Predicate<List<LedgerEntry>> check) {
+    conflicts = check;
+  }
 
   /** The recent progress events, which the runtime adds. */
   public ProgressFeed feed() {
@@ -250,10 +262,33 @@ public final class ApiHandler {
     if (stale) {
       String message = "the cluster state kept changing while the request was being checked";
       answer(number, ApiReply.failed(RequestError.CLUSTER_STATE_CHANGED, message, RETRY), out);
+    } else if (what instanceof CallResult.ToCommit request
+        && !isSecondConfiguration(request)
+        && conflicts.test(request.entries())) {
+      deferred.add(new DeferredCall(queued, request.entries()));
     } else {
       conclude(number, queued.lane(), what, precondition.record(), out);
     }
     next(queued.lane(), situation, now, out);
+    return out;
+  }
+
+  /** Such a change is refused, because its author has not seen the other one. */
+  private boolean isSecondConfiguration(CallResult.ToCommit request) {
+    return request.definitions()
+        && recording.values().stream().anyMatch(o -> o.what().definitions());
+  }
+
+  /** Evaluates the deferred calls again if their conflict has ended. Call after each commit. */
+  public List<ApiEffect> resumeDeferred(Supplier<ApiView> situation, MonoTime now) {
+    List<ApiEffect> out = new ArrayList<>();
+    for (Iterator<DeferredCall> all = deferred.iterator(); all.hasNext(); ) {
+      DeferredCall call = all.next();
+      if (!conflicts.test(call.entries())) {
+        all.remove();
+        enqueue(call.queued(), situation, now, out);
+      }
+    }
     return out;
   }
 
@@ -273,17 +308,13 @@ public final class ApiHandler {
         answer(number, ApiReply.ok(new OrderAccepted(feed.cursor(), word.text())), out);
       }
       case CallResult.ToCommit r -> {
-        if (r.definitions() && recording.values().stream().anyMatch(o -> o.what().definitions())) {
+        if (isSecondConfiguration(r)) {
           String message = "another configuration change is being recorded";
           Fix compare =
               Fix.hactl("config", "diff", "FILE")
                   .after("review the other change before you apply again");
           answer(
               number, ApiReply.failed(RequestError.CONFIGURATION_CONFLICT, message, compare), out);
-        } else if (r.changesJobs()
-            && recording.values().stream().anyMatch(o -> o.what().changesJobs())) {
-          String message = "another change of a job or volume is being recorded";
-          answer(number, ApiReply.failed(RequestError.CLUSTER_STATE_CHANGED, message, RETRY), out);
         } else if (r.entries().isEmpty()) {
           write(number, lane, r.answer().apply(feed.cursor(), record), out);
         } else {
@@ -380,6 +411,14 @@ public final class ApiHandler {
                 CHECK_RESULT),
             out));
     recording.clear();
+    String message = "the leader changed while the request was waiting, so nothing was changed";
+    for (DeferredCall call : deferred) {
+      answer(
+          call.queued().number(),
+          ApiReply.failed(RequestError.LEADER_CHANGED, message, RETRY),
+          out);
+    }
+    deferred.clear();
     return out;
   }
 }

@@ -22,6 +22,7 @@ public record Precondition(Term term, Optional<NodeName> leader, ClusterRecord r
             .map(Revision::number)
             .equals(former.record.revision().map(Revision::number))
         && record.nodes().equals(former.record.nodes())
+        && record.console().equals(former.record.console())
         && record.jobs().equals(former.record.jobs())
         && record.volumes().equals(former.record.volumes())
         && record.overrides().equals(former.record.overrides())

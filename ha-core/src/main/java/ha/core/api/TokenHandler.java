@@ -58,7 +58,7 @@ record TokenHandler(ApiView view) {
     ConsoleChange change = new ConsoleChange.SetEnabled(request.enabled());
     return answer.changed()
         ? commit(change, author, request.reason(), answer)
-        : CallResult.answered(answer);
+        : new CallResult.ToCommit(List.of(), answer);
   }
 
   CallResult create(TokenCreation request, String author) throws Refusal {

@@ -79,17 +79,6 @@ public sealed interface CallResult {
       entries = List.copyOf(entries);
     }
 
-    /** Such entries replace a whole job or volume, so they are recorded one at a time too. */
-    public boolean changesJobs() {
-      return entries.stream()
-          .anyMatch(e ->
-              e instanceof LedgerEntry.JobChanged
-                  || e instanceof LedgerEntry.VolumeChanged
-                  || e instanceof LedgerEntry.ImageChanged
-                  || e instanceof LedgerEntry.BackupChanged
-                  || e instanceof LedgerEntry.RepositoryChanged);
-    }
-
     /** For entries that do not depend on the location of the VMs. */
     public ToCommit(
         List<LedgerEntry> entries,

@@ -206,6 +206,11 @@ public final class Controller {
     return leadership == null ? Optional.empty() : leadership.busyResources();
   }
 
+  /** Whether these entries must wait for the commit of an earlier decision of this leader. */
+  public boolean conflictsWithPending(List<LedgerEntry> entries) {
+    return leadership != null && leadership.entries().conflictsWith(entries);
+  }
+
   /** Processes one event and returns the effects in execution order. */
   public List<ControllerEffect> step(ControllerEvent event, Now now) {
     Step step = new Step(self, now);
@@ -253,7 +258,7 @@ public final class Controller {
         shutdown.follow(view, step);
       }
       case CoreEvent.ShutdownRequested e -> shutdown.start(e.request(), view, step);
-      case ControllerEvent.MoveAppended e -> ifLeading(l -> l.moveAppended(e.token()));
+      case ControllerEvent.RequestAppended e -> ifLeading(l -> l.requestAppended(e));
       case ControllerEvent.AppendEnded e -> ifLeading(l -> l.appendEnded(e.token()));
       case CoreEvent.MessageReceived e -> received(e.from(), e.message(), step);
       case CoreEvent.OperationEnded e -> {
@@ -279,7 +284,7 @@ public final class Controller {
       }
       case CoreEvent.EvacuationDecided e -> {
         if (leadership != null && step.mayAct() && e.appliesTo(view.record())) {
-          leadership.entries().append(e.entries(), step);
+          leadership.entries().appendIfCurrent(e.entries(), step);
         }
       }
       case CoreEvent.RecheckDue ignored -> {
@@ -343,7 +348,7 @@ public final class Controller {
     startupHold.markSeen(event.members().keySet());
     pendingPlans.drop();
     leadership = new Leadership(self, event, pendingPlans, startupHold);
-    local.follow(term, self, step);
+    local.follow(term, self, committedAttributes(), step);
     leadership.begin(view.record(), event.members(), step);
     for (var ended : powerOns.take(event.members().keySet(), view.record())) {
       leadership.fences().powerEnded(ended.node(), ended.staysOff(), step);
@@ -359,9 +364,13 @@ public final class Controller {
     pendingPlans.drop();
     viewOnDisk = Optional.empty();
     withoutLeader.end();
-    local.follow(term, event.leader(), step);
+    local.follow(term, event.leader(), committedAttributes(), step);
     step.log("this node follows " + event.leader() + " in term " + term);
     receiveEarly(step);
+  }
+
+  private SortedMap<String, String> committedAttributes() {
+    return view.record().attributes().getOrDefault(self, Collections.emptySortedMap());
   }
 
   private void receiveEarly(Step step) {
@@ -389,9 +398,10 @@ public final class Controller {
         Optional<IndexedDefinitions> before = view.indexed();
         adoptState(view.record(), step);
         if (leadership != null && before.isPresent() && view.isConfigured()) {
+          ClusterRecord latest = leadership.entries().withFailures(view.record(), _ -> true);
           var obsolete =
               ObsoleteFailures.entries(
-                  before.get(), view.indexed().orElseThrow(), view.record(), step.wall());
+                  before.get(), view.indexed().orElseThrow(), latest, step.wall());
           leadership.entries().append(obsolete, step);
         }
       }
@@ -426,8 +436,7 @@ public final class Controller {
       }
       case LedgerEntry.AttributeChanged e -> {
         if (e.node().equals(self)) {
-          local.attributeCommitted(
-              view.record().node(self).incarnation(), e.attribute(), e.value());
+          local.attributeCommitted(view.record().node(self).incarnation(), e);
         }
         if (FenceCheckResult.isAttribute(e.attribute())
             || MigrationProgress.isAttribute(e.attribute())
@@ -479,10 +488,7 @@ public final class Controller {
     switch (message) {
       case ControllerMessage.MemberCommand m when fromLeader -> local.execute(m, step);
       case ControllerMessage.ReportReceived m when fromLeader ->
-          local.acknowledged(
-              m.version(),
-              view.record().attributes().getOrDefault(self, Collections.emptySortedMap()),
-              step.now());
+          local.acknowledged(m.version(), committedAttributes(), step.now());
       case ControllerMessage.Released _ when fromLeader && local.isLeaving() -> {
         withoutLeader.released();
         if (!local.stopFailed().isEmpty()) {

@@ -169,7 +169,12 @@ public sealed interface LedgerEntry {
   /** Sets or (absent value) removes an attribute of a node; see {@link LastingAttributes}. */
   record AttributeChanged(
       Instant at, NodeName node, String attribute, Optional<String> value, String author)
-      implements LedgerEntry {}
+      implements LedgerEntry {
+    /**
+     * The author of a value that the node itself has reported. Leaders up to 1.1.0 never use it.
+     */
+    public static final String OWN_AGENT = "own agent";
+  }
 
   /**
    * One more failure of an operation.

@@ -3,6 +3,8 @@ package ha.core.controller.event;
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.ledger.LedgerEntry;
+import java.util.List;
 import java.util.Optional;
 
 /** An input of the controller, from the runtime or another part of the core. */
@@ -13,8 +15,13 @@ public sealed interface ControllerEvent permits CoreEvent.ForController, Control
   /** A change of leader, a committed entry or a new incarnation. */
   record Agreed(AgreementEffect.Notification news) implements Internal {}
 
-  /** A standby or move was accepted, and is not committed yet. {@link AppendEnded} follows. */
-  record MoveAppended(long token) implements Internal {}
+  /**
+   * An API request was accepted, and is not committed yet. {@link AppendEnded} follows.
+   *
+   * @param moves whether it contains a standby or a move
+   */
+  record RequestAppended(long token, List<LedgerEntry> entries, boolean moves)
+      implements Internal {}
 
   /** A log append was committed or has failed. */
   record AppendEnded(long token) implements Internal {}

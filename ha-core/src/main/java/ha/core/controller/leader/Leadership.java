@@ -1,5 +1,6 @@
 package ha.core.controller.leader;
 
+import ha.core.controller.event.ControllerEvent;
 import ha.core.controller.event.ControllerMessage;
 import ha.core.controller.event.ControllerMessage.Change;
 import ha.core.controller.event.PendingPlans;
@@ -115,8 +116,8 @@ public final class Leadership {
       step.send(node, new ControllerMessage.ReportReceived(term, report.version()));
       report
           .attributes()
-          .forEach(
-              (name, value) -> attributes.record(record, node, name, Optional.of(value), step));
+          .forEach((name, value) ->
+              attributes.record(record, node, node, name, Optional.of(value), step));
       // Also record a missing watchdog, so that no node relies on one that was disabled.
       attributes.watchdog(
           record,
@@ -200,11 +201,14 @@ public final class Leadership {
   }
 
   /**
-   * Defers actions and reports until the standby or move is committed. Otherwise, it could stop a
-   * VM that has started or arrived after the request was checked (safety rule S16).
+   * Defers actions and reports until a standby or move is committed. Otherwise, it could stop a VM
+   * that has started or arrived after the request was checked (safety rule S16).
    */
-  public void moveAppended(long token) {
-    uncommittedMoves.add(token);
+  public void requestAppended(ControllerEvent.RequestAppended request) {
+    entries.track(request.token(), request.entries());
+    if (request.moves()) {
+      uncommittedMoves.add(request.token());
+    }
   }
 
   public void appendEnded(long token) {
@@ -260,7 +264,7 @@ public final class Leadership {
       case Change.AttributeSet c when c.attribute().equals(WatchdogReport.ATTRIBUTE) ->
           attributes.watchdog(view.record(), from, c.value(), step);
       case Change.AttributeSet c -> {
-        attributes.record(view.record(), from, c.attribute(), c.value(), step);
+        attributes.record(view.record(), from, from, c.attribute(), c.value(), step);
         if (c.value().isPresent()
             && view.configuration().filter(d -> d.witnesses().contains(from)).isPresent()) {
           attributes.testWitnessDisk(from, c.attribute(), step);
@@ -270,7 +274,7 @@ public final class Leadership {
         dirty |= CannotRun.isAttribute(c.attribute());
       }
       case Change.AttributeOrdered c when members.containsKey(c.node()) || isKnown(c, view) ->
-          attributes.record(view.record(), c.node(), c.attribute(), c.value(), step);
+          attributes.record(view.record(), from, c.node(), c.attribute(), c.value(), step);
       case Change.AttributeOrdered c ->
           step.log("cannot set attribute " + c.attribute() + ": " + c.node() + " is not a member");
       case Change.LeaveAsked ignored -> {
@@ -319,11 +323,14 @@ public final class Leadership {
     boolean asPlanned = execution.ended(from, result, commanded);
     dirty |= !asPlanned;
     if (!asPlanned && view.isConfigured()) {
+      ClusterRecord record = entries.withFailures(view.record(), result.resource()::equals);
+      ControllerView latest = new ControllerView(record, view.indexed(), view.former());
       Optional<Integer> streak =
           limitsCrashLoops
-              ? CrashLoops.streak(result, before, from, view, step.wall())
+              ? CrashLoops.streak(result, before, from, latest, step.wall())
               : Optional.empty();
-      FailureRules.failure(result, ended.operationId().isPresent(), from, streak, view, step.wall())
+      FailureRules.failure(
+              result, ended.operationId().isPresent(), from, streak, latest, step.wall())
           .ifPresent(entry -> entries.append(entry, step));
     }
     ResourceProgress.reportFailure(from, result, step);

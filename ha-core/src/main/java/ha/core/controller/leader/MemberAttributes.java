@@ -14,10 +14,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Records the attributes that members report, if they differ from the cluster state. */
+/** Records the attributes that members report, if they differ from the latest value in the log. */
 record MemberAttributes(SortedMap<NodeName, MemberState> members, PendingEntries entries) {
 
-  void record(ClusterRecord record, NodeName node, String name, Optional<String> value, Step step) {
+  void record(
+      ClusterRecord record,
+      NodeName from,
+      NodeName node,
+      String name,
+      Optional<String> value,
+      Step step) {
     if (name.equals(WatchdogReport.ATTRIBUTE)) {
       return;
     }
@@ -27,10 +33,11 @@ record MemberAttributes(SortedMap<NodeName, MemberState> members, PendingEntries
     }
     SortedMap<String, String> present =
         record.attributes().getOrDefault(node, Collections.emptySortedMap());
-    if (Optional.ofNullable(present.get(name)).equals(value)) {
+    if (entries.latestValue(node, name, Optional.ofNullable(present.get(name))).equals(value)) {
       return;
     }
-    LedgerEntry changed = new LedgerEntry.AttributeChanged(step.wall(), node, name, value, "agent");
+    String author = from.equals(node) ? LedgerEntry.AttributeChanged.OWN_AGENT : "agent";
+    LedgerEntry changed = new LedgerEntry.AttributeChanged(step.wall(), node, name, value, author);
     if (FenceCheckResult.isAttribute(name) || MigrationProgress.isAttribute(name)) {
       entries.note(List.of(changed), step);
     } else {
@@ -53,7 +60,9 @@ record MemberAttributes(SortedMap<NodeName, MemberState> members, PendingEntries
   void watchdog(ClusterRecord record, NodeName node, Optional<String> value, Step step) {
     MemberState member = members.get(node);
     Optional<Duration> within = value.flatMap(WatchdogReport::read);
-    if (member != null && !record.node(node).resetWithin().equals(within)) {
+    Optional<String> committed = record.node(node).resetWithin().map(WatchdogReport::write);
+    Optional<String> latest = entries.latestValue(node, WatchdogReport.ATTRIBUTE, committed);
+    if (member != null && !latest.flatMap(WatchdogReport::read).equals(within)) {
       entries.append(
           new LedgerEntry.NodeWatched(step.wall(), node, member.incarnation(), within), step);
     }

@@ -57,7 +57,7 @@ public final class OverrideExpiry {
           .ifPresent(why -> entries.add(lifted(fact, why, step.now())));
     }
     if (!entries.isEmpty()) {
-      leadership.entries().append(entries, step);
+      leadership.entries().appendIfCurrent(entries, step);
     } else if (news && !view.record().inMaintenance(view.definitions())) {
       // In maintenance mode everything stays in place, whether or not a move has arrived.
       for (OverrideFact fact : view.record().overrides()) {
@@ -109,7 +109,7 @@ public final class OverrideExpiry {
     return (without, view, step) -> {
       if (step.mayAct() && seen.equals(seen(leadership, view)) && stays(without.plan())) {
         String why = arrived(move, leadership.plan());
-        leadership.entries().append(lifted(fact, why, step.now()), step);
+        leadership.entries().appendIfCurrent(List.of(lifted(fact, why, step.now())), step);
       }
     };
   }

@@ -1,6 +1,7 @@
 package ha.core.controller.member;
 
 import ha.model.ledger.LastingAttributes;
+import ha.model.ledger.LedgerEntry;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -12,14 +13,16 @@ import java.util.TreeMap;
  * values.
  */
 final class LocalAttributes {
-  private final TreeMap<String, String> said = new TreeMap<>();
+  /** An empty value is a removal. */
+  private final Map<String, Optional<String>> localValues = new TreeMap<>();
+
   private final Map<String, Optional<String>> changedByOthers = new TreeMap<>();
 
   /** The versions of the changes that may not be committed yet. */
   private final Map<String, Long> onTheWay = new TreeMap<>();
 
   private Optional<String> localValue(String name) {
-    return Optional.ofNullable(said.get(name));
+    return localValues.getOrDefault(name, Optional.empty());
   }
 
   /** Whether the value differs from the current one. */
@@ -29,7 +32,7 @@ final class LocalAttributes {
 
   /** Stores a value that a local agent has set. */
   void set(String name, Optional<String> value, long version) {
-    value.ifPresentOrElse(v -> said.put(name, v), () -> said.remove(name));
+    localValues.put(name, value);
     changedByOthers.remove(name);
     onTheWay.put(name, version);
   }
@@ -44,12 +47,18 @@ final class LocalAttributes {
                     .equals(Optional.ofNullable(record.get(change.getKey()))));
   }
 
-  /** Handles a committed value. A pending local change takes precedence over it. */
-  void recorded(String name, Optional<String> value) {
+  /**
+   * Handles a committed value. A pending local change takes precedence over it, and so does the
+   * latest local value over an earlier one.
+   */
+  void recorded(LedgerEntry.AttributeChanged entry) {
+    String name = entry.attribute();
+    Optional<String> value = entry.value();
+    boolean own = entry.author().equals(LedgerEntry.AttributeChanged.OWN_AGENT);
     if (value.equals(localValue(name))) {
       onTheWay.remove(name);
       changedByOthers.remove(name);
-    } else if (!onTheWay.containsKey(name) && !LastingAttributes.is(name)) {
+    } else if (!own && !onTheWay.containsKey(name) && !LastingAttributes.is(name)) {
       changedByOthers.put(name, value);
     }
   }
@@ -58,9 +67,18 @@ final class LocalAttributes {
    * The changes that may not be committed yet. They are resent to a new leader, because the report
    * cannot show that an attribute was removed.
    */
-  SortedMap<String, Optional<String>> unsettled() {
+  SortedMap<String, Optional<String>> unsettled(SortedMap<String, String> record) {
     SortedMap<String, Optional<String>> unsettled = new TreeMap<>();
     onTheWay.keySet().forEach(name -> unsettled.put(name, localValue(name)));
+    // A removal looks committed while the value that it removes is still uncommitted.
+    localValues.forEach((name, value) -> {
+      if (value.isEmpty()
+          && record.containsKey(name)
+          && !changedByOthers.containsKey(name)
+          && !LastingAttributes.is(name)) {
+        unsettled.put(name, value);
+      }
+    });
     return unsettled;
   }
 
@@ -71,7 +89,8 @@ final class LocalAttributes {
   }
 
   SortedMap<String, String> all() {
-    SortedMap<String, String> all = new TreeMap<>(said);
+    SortedMap<String, String> all = new TreeMap<>();
+    localValues.forEach((name, value) -> value.ifPresent(v -> all.put(name, v)));
     changedByOthers.forEach(
         (name, value) -> value.ifPresentOrElse(v -> all.put(name, v), () -> all.remove(name)));
     return all;

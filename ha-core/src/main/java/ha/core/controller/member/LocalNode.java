@@ -27,6 +27,7 @@ import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.ledger.LastingAttributes;
+import ha.model.ledger.LedgerEntry;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
@@ -104,12 +105,13 @@ public final class LocalNode {
   }
 
   /** Enters a new term and cancels the queued commands of earlier terms. */
-  public void follow(Term newTerm, NodeName newLeader, Step step) {
+  public void follow(
+      Term newTerm, NodeName newLeader, SortedMap<String, String> committedAttributes, Step step) {
     term = newTerm;
     leader = Optional.of(newLeader);
     step.add(new CoreEffect.CancelQueued());
     attributes
-        .unsettled()
+        .unsettled(committedAttributes)
         .forEach((name, value) -> {
           attributes.set(name, value, ++version);
           unacknowledged.add(new Change.AttributeSet(version, name, value));
@@ -346,9 +348,9 @@ public final class LocalNode {
    * Handles a committed attribute of this node. Ignores values for earlier incarnations, which are
    * replayed at startup.
    */
-  public void attributeCommitted(Incarnation origin, String attribute, Optional<String> value) {
+  public void attributeCommitted(Incarnation origin, LedgerEntry.AttributeChanged entry) {
     if (origin.equals(incarnation)) {
-      attributes.recorded(attribute, value);
+      attributes.recorded(entry);
     }
   }
 
