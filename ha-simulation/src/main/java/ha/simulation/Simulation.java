@@ -10,10 +10,12 @@ import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.cluster.ConfigEditor.Change;
 import ha.simulation.cluster.VolumeWorkload;
+import ha.simulation.fault.AttributeFlaps;
 import ha.simulation.fault.Fault;
 import ha.simulation.fault.FaultPlanner;
 import ha.simulation.fault.Injector;
 import ha.simulation.fault.Operators;
+import ha.simulation.oracle.AttributeRule;
 import ha.simulation.oracle.HealthyVmRule;
 import ha.simulation.oracle.Oracle;
 import ha.simulation.oracle.RunVerdict;
@@ -44,6 +46,7 @@ final class Simulation {
   private final World world;
   private final Oracle oracle;
   private final RunVerdict verdict;
+  private final AttributeRule attributes = new AttributeRule();
   private final Pacer pacer;
   private final ServiceCheck health;
   private final Operators operators;
@@ -115,6 +118,7 @@ final class Simulation {
       world.speedUpJobs();
       world.installFormat(seed % 4 == 2 ? Formats.TYPED_VMS - 1 : Build.NEWEST);
     }
+    world.observeCores(attributes);
     this.oracle = made[0];
     this.verdict = oracle.verdict();
     this.pacer = new Pacer(world.timeline(), verdict);
@@ -267,6 +271,9 @@ final class Simulation {
   private void runRandomFaults() {
     recovery = Duration.ZERO;
     injector.schedule(faults);
+    if (seed % 7 == 6) {
+      new AttributeFlaps(world, new Dice(Long.reverse(seed))).scheduleAround(faults);
+    }
     pacer.advance(chaosLength);
     if (pacer.isStopped()) {
       return;
@@ -330,7 +337,20 @@ final class Simulation {
     operators.forgetPowerRequests();
     boolean well = !pacer.isStopped() && health.whyNotWell().isEmpty();
     recovery = well ? world.timeline().now().minus(repaired) : Duration.ZERO;
+    if (well) {
+      checkAttributes();
+    }
     return well;
+  }
+
+  /** The latest change may still be in transit. */
+  private void checkAttributes() {
+    Supplier<Optional<String>> mismatch =
+        () -> health.leader().flatMap(leader -> attributes.mismatch(leader.core().apiView()));
+    mismatch
+        .get()
+        .flatMap(_ -> pacer.await(STEADY, mismatch))
+        .ifPresent(text -> verdict.report("S17", text));
   }
 
   /** While the problem lasts, an administrator removes overrides and clears failures. */

@@ -2,6 +2,7 @@ package ha.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.simulation.fault.AttributeFlaps;
 import ha.testing.Slow;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,14 @@ final class SimulationTest {
   @ValueSource(ints = {2, 3})
   void aSmallClusterKeepsTheRules(int nodes) {
     assertThat(run(17, nodes, Variant.SOUND).violation()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {20, 27})
+  void theLastValueOfAnAttributeWins(long seed) {
+    Run run = run(seed, 0, Variant.SOUND);
+    assertThat(run.violation()).isEmpty();
+    assertThat(run.counters().of(AttributeFlaps.COUNTER)).isPositive();
   }
 
   @Test

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A host: power, clocks, a disk, a daemon that an init system starts, and what really runs. */
 public final class Machine {
+  /** The counter of monitor timers that a slow clock has delayed. */
+  public static final String LATE_TIMERS = "timers delayed by a slow clock";
+
   static final String FENCED_TWICE = "fenced during a reset";
 
   private static final Duration RESTART = Duration.ofSeconds(2);

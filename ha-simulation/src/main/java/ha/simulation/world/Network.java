@@ -1,5 +1,6 @@
 package ha.simulation.world;
 
+import ha.core.controller.event.ControllerMessage;
 import ha.core.controller.event.CoreEvent;
 import ha.membership.agreement.AgreementEvent;
 import ha.simulation.time.Dice;
@@ -8,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The network between the hosts. Heartbeats can be lost, delayed, duplicated or reordered. Messages
@@ -24,6 +26,7 @@ public final class Network {
   private final Map<Integer, Integer> cuts = new HashMap<>();
   private final Map<Integer, Integer> rejects = new HashMap<>();
   private final Map<String, Stream> streams = new HashMap<>();
+  private Predicate<ControllerMessage> lostMessages = _ -> false;
   private double loss;
   private double duplication;
   private Duration slowness = Duration.ZERO;
@@ -83,9 +86,15 @@ public final class Network {
   public void heal() {
     rejects.clear();
     cuts.clear();
+    lostMessages = _ -> false;
     loss = 0;
     duplication = 0;
     slowness = Duration.ZERO;
+  }
+
+  /** Loses these messages until the next repair. Their senders repeat them. */
+  public void lose(Predicate<ControllerMessage> messages) {
+    lostMessages = messages;
   }
 
   /** Sets the fraction of packets that are lost. */
@@ -170,7 +179,8 @@ public final class Network {
   }
 
   void send(SimulatedDaemon from, Machine to, CoreEvent event) {
-    if (to.daemon().isEmpty()) {
+    if (to.daemon().isEmpty()
+        || (event instanceof CoreEvent.MessageReceived e && lostMessages.test(e.message()))) {
       return;
     }
     SimulatedDaemon receiver = to.daemon().get();

@@ -64,6 +64,9 @@ final class Rig {
       // The real executor repeats a call with an unknown result until its timeout.
       return trouble.left(Trouble.Kind.LOOK_UNKNOWN, base, world.timeline().nowNanos());
     }
+    if (action.operation().equals("start")) {
+      return trouble.left(Trouble.Kind.START_WAITS, base, world.timeline().nowNanos());
+    }
     return action.operation().equals("stop") && machine.instance(base).isActive()
         ? trouble.left(Trouble.Kind.DEVICE_HELD, base, world.timeline().nowNanos())
         : Duration.ZERO;

@@ -284,6 +284,9 @@ public final class SimulatedDaemon {
       machine.killDaemon(Duration.ofSeconds(2));
       return;
     }
+    for (CoreObserver observer : world.coreObservers()) {
+      observer.stepped(this, event, effects);
+    }
     if (heldUp.isZero()) {
       carryOut(effects);
       return;

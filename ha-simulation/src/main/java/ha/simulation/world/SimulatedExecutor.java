@@ -135,6 +135,7 @@ final class SimulatedExecutor {
         moment.since(daemon.machine().mono()).plus(MOMENT),
         () -> {
           if (daemon.machine().mono().before(moment)) {
+            world.counters().count(Machine.LATE_TIMERS);
             wakeAt(moment);
           } else {
             step(new ExecutorEvent.Woken());

@@ -11,6 +11,8 @@ public final class Trouble {
     START_FAILS,
     START_HALF_DONE,
     START_HANGS,
+    /** A start succeeds, but not before the fault has ended. */
+    START_WAITS,
     /** The service dies shortly after each start. */
     CRASHES,
     STOP_FAILS,

@@ -43,6 +43,7 @@ public final class World {
   private final List<Machine> machines = new ArrayList<>();
   private final List<BiPredicate<Machine, PlannedAction.Operation>> traps = new ArrayList<>();
   private final List<SimulatedVolume> volumes = new ArrayList<>();
+  private final List<CoreObserver> coreObservers = new ArrayList<>();
   private final Coroutines tasks = new Coroutines();
   private GuestObserver guests = new GuestObserver() {};
   private long numbers;
@@ -138,6 +139,14 @@ public final class World {
 
   public void observeGuests(GuestObserver rule) {
     guests = rule;
+  }
+
+  public void observeCores(CoreObserver added) {
+    coreObservers.add(added);
+  }
+
+  List<CoreObserver> coreObservers() {
+    return coreObservers;
   }
 
   void powerLost(Machine machine) {
