@@ -139,6 +139,7 @@ final class HealthyVmTest {
 
   @Test
   void aSlowProbeDoesNotStopAVmThatArrivedWithoutALeader() {
+    VmRace.ARRIVAL_WITHOUT_LEADER.run();
     passing(
         new Simulation.Order(
             12_278, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
@@ -170,13 +171,16 @@ final class HealthyVmTest {
 
   @Test
   void monitorsContinueOnAHostWithASlowClock() {
-    passing(
-        new Simulation.Order(
-            10_280, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
+    Run run =
+        passing(
+            new Simulation.Order(
+                10_280, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
+    assertThat(run.counters().of(Machine.LATE_TIMERS)).isPositive();
   }
 
   @Test
   void aMonitorFromBeforeAPromotionRestartsNoVm() {
+    VmRace.MONITOR_BEFORE_PROMOTION.run();
     passing(
         new Simulation.Order(
             14_102, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
@@ -251,20 +255,24 @@ final class HealthyVmTest {
 
   @ParameterizedTest(name = "{1}")
   @CsvSource({
-    "15800, a migration ends while a standby is checked",
-    "20002, a volume's probe fails on a third node",
-    "21098, the source of a migration is lost while the target shuts down",
-    "21759, a move is requested before its target is usable",
-    "31480, a daemon restart cancels the shutdown of a standby node",
-    "40412, the replication link fails briefly while the source shuts down",
-    "40928, a VM restarts while its move is waiting",
-    "41857, the result of a monitor crosses its cancellation",
-    "52970, the target of a waiting move becomes usable during the start of the VM",
-    "70185, the first result of a monitor crosses a cleanup",
-    "70310, the source of a waiting move is lost and rejoins",
-    "80854, both daemons restart during a migration to a slow host",
+    "15800, a migration ends while a standby is checked, MIGRATION_ENDS_DURING_CHECK",
+    "20002, a volume's probe fails on a third node, THIRD_PROBE_FAILS",
+    "21098, the source of a migration is lost while the target shuts down,"
+        + " SOURCE_LOST_DURING_SHUTDOWN",
+    "21759, a move is requested before its target is usable, TARGET_NOT_USABLE",
+    "31480, a daemon restart cancels the shutdown of a standby node, SHUTDOWN_CANCELED",
+    "40412, the replication link fails briefly while the source shuts down,"
+        + " LINK_FAILS_DURING_SHUTDOWN",
+    "40928, a VM restarts while its move is waiting, RESTART_BEFORE_MOVE",
+    "41857, the result of a monitor crosses its cancellation, RESULT_CROSSES_CANCELLATION",
+    "52970, the target of a waiting move becomes usable during the start of the VM,"
+        + " TARGET_USABLE_DURING_START",
+    "70185, the first result of a monitor crosses a cleanup, RESULT_CROSSES_CLEANUP",
+    "70310, the source of a waiting move is lost and rejoins, SOURCE_REJOINS",
+    "80854, both daemons restart during a migration to a slow host, BOTH_DAEMONS_RESTART",
   })
-  void coincidingEventsHarmNoVm(long seed, String situation) {
+  void coincidingEventsHarmNoVm(long seed, String situation, VmRace race) {
+    race.run();
     passing(
         new Simulation.Order(seed, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
   }

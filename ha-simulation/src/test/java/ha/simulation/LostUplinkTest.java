@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.outage.Outage;
 import ha.simulation.cluster.VolumeWorkload;
+import ha.simulation.fault.Fault;
 import ha.simulation.world.Machine;
 import ha.simulation.world.Trouble;
 import java.time.Duration;
@@ -55,5 +56,6 @@ final class LostUplinkTest {
                     3, 2, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS))
             .run();
     assertThat(run.violation()).as(() -> String.join("\n", run.lines())).isEmpty();
+    assertThat(run.faults()).extracting(Fault::kind).contains(Fault.Kind.UPLINK_LOST);
   }
 }

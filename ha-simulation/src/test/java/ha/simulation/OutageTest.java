@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.simulation.oracle.Violation;
 import ha.testing.Slow;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -44,8 +45,16 @@ final class OutageTest {
   /** The wait for a watchdog proves nothing about the incarnation that boots after the reset. */
   @Test
   void aNodeThatWasResetIsFencedAgain() {
-    assertThat(seeds(OutageKind.STOP_FAILS, 3, 183).limit(4))
-        .allSatisfy(seed -> assertThat(simulation(seed, 3, Variant.SOUND).runOutage()).isEmpty());
+    List<Simulation> runs =
+        seeds(OutageKind.STOP_FAILS, 3, 183)
+            .limit(4)
+            .mapToObj(seed -> simulation(seed, 3, Variant.SOUND))
+            .toList();
+    assertThat(runs).allSatisfy(run -> assertThat(run.runOutage()).isEmpty());
+    assertThat(runs)
+        .as("a reset and a second fence")
+        .anyMatch(
+            run -> run.world().counters().of("watchdog resets") > 0 && run.world().fences() == 2);
   }
 
   @ParameterizedTest(name = "{0}")
