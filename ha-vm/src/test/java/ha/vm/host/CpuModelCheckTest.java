@@ -50,6 +50,14 @@ final class CpuModelCheckTest {
   }
 
   @AfterEach
+  void onlyUsableModelsWereCompared() {
+    assertThat(host.commands())
+        .filteredOn(call -> call.has("hypervisor-cpu-compare"))
+        .allMatch(call ->
+            call.has(CpuModels.element("Westmere")) || call.has(CpuModels.element(ICE_LAKE)));
+  }
+
+  @AfterEach
   void noFileWasChanged() {
     assertThat(host.paths(PathUse.WRITE, PathUse.DELETE)).isEmpty();
   }

@@ -27,13 +27,17 @@ import org.junit.jupiter.api.Test;
 /** A guest is thawed and resumed whatever happens. */
 final class GuestHoldTest {
   private static final ResourceId DISK = new ResourceId("web-disk");
-  private static final String NO_ANSWER =
-      "error: Guest agent is not responding: Guest agent not available for now";
+  private static final CommandOutcome NO_ANSWER =
+      new CommandOutcome.Exited(
+          1,
+          "error: Guest agent is not responding: Guest agent not available for now",
+          Duration.ZERO);
 
   private final SimulatedHost host = new SimulatedHost();
   private final SimulatedDomain guest = new SimulatedDomain(7, "web");
   private final List<String> actions = new ArrayList<>();
   private int callsUntilCrash = -1;
+  private boolean thawFails;
   private MonoTime now = new MonoTime(1234);
   private final GuestHold hold = new GuestHold(host, DISK, () -> now);
   private final SnapshotKeeper keeper = new SnapshotKeeper(host, new NodeName("alice"), () -> now);
@@ -51,7 +55,7 @@ final class GuestHoldTest {
         assertThat(call.words()).contains(Integer.toString(guest.id));
         actions.add(call.verb());
       }
-      CommandOutcome outcome = command.run();
+      CommandOutcome outcome = thawFails && call.has("domfsthaw") ? NO_ANSWER : command.run();
       if (callsUntilCrash-- == 0) {
         throw new DaemonDied();
       }
@@ -122,18 +126,16 @@ final class GuestHoldTest {
     // A guest may complete a freeze for which the host has stopped waiting.
     host.intercept((call, command) -> {
       CommandOutcome outcome = command.run();
-      return call.has("domfsfreeze")
-          ? new CommandOutcome.Exited(1, NO_ANSWER, Duration.ZERO)
-          : outcome;
+      return call.has("domfsfreeze") ? NO_ANSWER : outcome;
     });
-    Runnable repairAgent = host.answer("domfsthaw", 1, NO_ANSWER);
+    thawFails = true;
     SnapshotConsistency held = hold.hold("a", vm(Map.of()), true).orElseThrow();
     assertThat(hold.finish("a", held).consistency())
         .isEqualTo(SnapshotConsistency.CRASH_CONSISTENT);
     assertThat(keeper.releaseOverdueGuests()).isTrue();
     assertThat(guest.paused).isFalse();
 
-    repairAgent.run();
+    thawFails = false;
     assertThat(keeper.releaseOverdueGuests()).isFalse();
     assertReleased();
   }
@@ -141,7 +143,7 @@ final class GuestHoldTest {
   @Test
   void aFailedThawFailsTheJob() throws Exception {
     hold.hold("a", vm(Map.of()), false);
-    host.answer("domfsthaw", 1, NO_ANSWER);
+    thawFails = true;
 
     assertThatThrownBy(() -> hold.finish("a", SnapshotConsistency.FROZEN))
         .isInstanceOf(IOException.class)

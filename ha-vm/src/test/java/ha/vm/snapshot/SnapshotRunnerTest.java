@@ -3,6 +3,7 @@ package ha.vm.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.agents.command.CommandOutcome;
 import ha.jobs.NodeServices;
 import ha.jobs.NodeStep;
 import ha.model.NodeName;
@@ -128,6 +129,14 @@ final class SnapshotRunnerTest {
   void anInvalidSnapshotAndAShortSourceAreErrors() throws Exception {
     snapshot(1, 100);
     device.write(0, new byte[BYTES]);
+    assertThatThrownBy(() -> run(JobAction.WRITE_SNAPSHOT))
+        .hasMessageContaining("run out of space");
+    // The attribute decides, whatever usage LVM reports.
+    host.intercept((call, command) ->
+        call.has("lvs")
+            ? new CommandOutcome.Exited(
+                0, command.run().output().replace("100.00", "0.00"), Duration.ZERO)
+            : command.run());
     assertThatThrownBy(() -> run(JobAction.WRITE_SNAPSHOT))
         .hasMessageContaining("run out of space");
     assertThat(device.read(0, BYTES)).isEqualTo(new byte[BYTES]);
