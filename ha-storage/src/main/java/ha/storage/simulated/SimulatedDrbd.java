@@ -111,7 +111,7 @@ public final class SimulatedDrbd implements SimulatedTool {
     return resources.computeIfAbsent(name, _ -> new Resource());
   }
 
-  SimulatedBlockDevice open(String path) throws IOException {
+  SimulatedBlockDevice open(String path, boolean writable) throws IOException {
     Minor minor =
         resources.values().stream()
             .flatMap(resource -> resource.minors.stream())
@@ -119,7 +119,7 @@ public final class SimulatedDrbd implements SimulatedTool {
             .findFirst()
             .orElseThrow(() -> new NoSuchFileException(path));
     if (!minor.resource.primary) {
-      throw new IOException(path + ": Wrong medium type");
+      throw new IOException(path + (writable ? ": Read-only file system" : ": Wrong medium type"));
     }
     return minor;
   }
@@ -134,8 +134,7 @@ public final class SimulatedDrbd implements SimulatedTool {
         return configuration(call.operands().getLast());
       }
       case "drbdadm get-gi" -> {
-        return "%016X:0000000000000000:0000000000000004:0000000000000000:1:1:1:1:0:0:0\n"
-            .formatted(resource(call).generation);
+        return generations(call);
       }
       case "drbdadm disconnect" -> resource(call).connected = false;
       case "drbdadm connect" -> connect(resource(call));
@@ -143,6 +142,19 @@ public final class SimulatedDrbd implements SimulatedTool {
       default -> throw call.unknown();
     }
     return "";
+  }
+
+  private String generations(ToolCall call) {
+    Resource resource = resource(call);
+    int primary = resource.primary ? 1 : 0;
+    int connected = resource.connected ? 1 : 0;
+    String flags =
+        drbd9
+            ? "1:1:%d:0:0:0:0:%d:0:0:0:1".formatted(primary, connected)
+            : "1:1:%d:%d:0:0:0".formatted(primary, connected);
+    return "%016X:0000000000000000:0000000000000004:0000000000000000:%s\n"
+        .formatted((resource.generation & ~1L) | primary, flags)
+        .repeat(minors(call).size());
   }
 
   private void connect(Resource resource) {
@@ -161,12 +173,13 @@ public final class SimulatedDrbd implements SimulatedTool {
     if (!drbd9 || !call.has("--reset-bitmap=no") || resource.primary || !resource.connected) {
       throw call.unknown();
     }
+    minors(call).stream().filter(minor -> minor.outOfSyncKib > 0).forEach(Minor::resync);
+  }
+
+  private List<Minor> minors(ToolCall call) {
     String[] target = call.last().split("/", 2);
-    List<Minor> minors =
-        target.length == 1
-            ? resource.minors
-            : List.of(resource.minors.get(Integer.parseInt(target[1])));
-    minors.stream().filter(minor -> minor.outOfSyncKib > 0).forEach(Minor::resync);
+    List<Minor> all = resource(call).minors;
+    return target.length == 1 ? all : List.of(all.get(Integer.parseInt(target[1])));
   }
 
   private Resource resource(ToolCall call) {
@@ -180,12 +193,8 @@ public final class SimulatedDrbd implements SimulatedTool {
         Pattern.compile("(?m)^resource \"?" + (all ? "\\S+" : Pattern.quote(name)) + "\"? ");
     List<String> found =
         files.below("/etc/drbd.d").values().stream().filter(section.asPredicate()).toList();
-    if (found.isEmpty()) {
-      throw new ToolFailure(
-          1,
-          all
-              ? "no resources defined!"
-              : "'" + name + "' not defined in your config (for this host).");
+    if (found.isEmpty() && !all) {
+      throw new ToolFailure(1, "'" + name + "' not defined in your config (for this host).");
     }
     return String.join("\n", found);
   }

@@ -21,7 +21,7 @@ public final class SimulatedFiles implements SimulatedTool {
           throw call.unknown();
         }
         if (!exists(call.last())) {
-          throw new ToolFailure(1, "");
+          throw new ToolFailure(1);
         }
       }
       case "rm" -> remove(call);

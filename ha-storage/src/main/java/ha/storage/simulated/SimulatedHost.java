@@ -74,7 +74,10 @@ public final class SimulatedHost implements StorageHost {
     return () -> interceptors.remove(interceptor);
   }
 
-  /** {@linkplain #intercept Intercepts} the commands with this word, which then have no effect. */
+  /**
+   * {@linkplain #intercept Intercepts} the commands with this word, which then have no effect. The
+   * text is their standard output.
+   */
   public Runnable answer(String word, int exitCode, String output) {
     return intercept((call, command) ->
         call.has(word)
@@ -118,7 +121,7 @@ public final class SimulatedHost implements StorageHost {
     synchronized (this) {
       commands.add(call);
     }
-    PendingCommand chain = () -> execute(call);
+    PendingCommand chain = () -> execute(call, command.errorsToo());
     for (Interceptor interceptor : interceptors) {
       PendingCommand next = chain;
       chain = () -> interceptor.run(call, next);
@@ -126,11 +129,11 @@ public final class SimulatedHost implements StorageHost {
     return chain.run();
   }
 
-  private synchronized CommandOutcome execute(ToolCall call) {
+  private synchronized CommandOutcome execute(ToolCall call, boolean errorsToo) {
     try {
       return new CommandOutcome.Exited(0, dispatch(call), Duration.ZERO);
     } catch (ToolFailure e) {
-      return e.outcome();
+      return e.outcome(errorsToo);
     }
   }
 
@@ -158,7 +161,7 @@ public final class SimulatedHost implements StorageHost {
     usedPaths.add(new UsedPath(writable ? PathUse.OPEN_WRITABLE : PathUse.OPEN_READ_ONLY, device));
     return new OpenDisk(
         this,
-        device.startsWith("/dev/drbd") ? drbd.open(device) : lvm.open(device, writable),
+        device.startsWith("/dev/drbd") ? drbd.open(device, writable) : lvm.open(device),
         writable);
   }
 

@@ -73,6 +73,27 @@ public final class SimulatedLvm implements SimulatedTool {
     }
   }
 
+  /** A snapshot can overflow while it is open. */
+  private record SnapshotDevice(LogicalVolume snapshot) implements SimulatedBlockDevice {
+    @Override
+    public long bytes() {
+      return snapshot.data.bytes();
+    }
+
+    @Override
+    public byte[] read(long position, int length) throws IOException {
+      if (snapshot.isInvalid()) {
+        throw new IOException("Input/output error");
+      }
+      return snapshot.data.read(position, length);
+    }
+
+    @Override
+    public void write(long position, byte[] data) throws IOException {
+      throw new IOException("Operation not permitted");
+    }
+  }
+
   /** The setting {@code mark_hidden_devices}. */
   public boolean marksHiddenDevices = true;
 
@@ -104,51 +125,50 @@ public final class SimulatedLvm implements SimulatedTool {
     return volumes.values().stream().map(LogicalVolume::path);
   }
 
-  SimulatedBlockDevice open(String path, boolean writable) throws IOException {
+  SimulatedBlockDevice open(String path) throws IOException {
     LogicalVolume volume =
         volumes.values().stream()
             .filter(one -> one.path().equals(path))
             .findFirst()
             .orElseThrow(() -> new NoSuchFileException(path));
-    if (volume.isInvalid()) {
-      throw new IOException(path + ": Input/output error");
-    }
-    if (writable && volume.origin.isPresent()) {
-      throw new IOException(path + ": Operation not permitted");
-    }
-    return volume.data;
+    return volume.origin.isPresent() ? new SnapshotDevice(volume) : volume.data;
   }
 
   @Override
   public String run(ToolCall call) throws ToolFailure {
-    switch (call.verb()) {
-      case "lvs" -> {
-        return report(call, "lv", volumeRows(call));
-      }
-      case "pvs" -> {
-        return report(call, "pv", groups.values().stream().map(this::diskRow));
-      }
+    return switch (call.verb()) {
+      case "lvs" -> report(call, "lv", volumeRows(call));
+      case "pvs" -> report(call, "pv", groups.values().stream().map(this::diskRow));
       case "lvcreate" -> create(call);
       case "lvextend" -> extendSnapshot(call);
       case "lvremove" -> remove(call.last());
-      case "lvchange" -> {
-        volume(call.last()).tags.addAll(call.values("--addtag"));
-        volume(call.last()).tags.removeAll(call.values("--deltag"));
+      case "lvchange" -> change(call);
+      case "pvmove" -> {
+        abortMoves(call);
+        yield "";
       }
-      case "pvmove" -> abortMoves(call);
       default -> throw call.unknown();
-    }
-    return "";
+    };
   }
 
-  private void create(ToolCall call) throws ToolFailure {
+  private String change(ToolCall call) throws ToolFailure {
+    LogicalVolume volume = volume(call.last());
+    if (call.has("--refresh") || call.values("--activate").contains("y")) {
+      return "";
+    }
+    if (call.values("--addtag").isEmpty() && call.values("--deltag").isEmpty()) {
+      throw call.unknown();
+    }
+    volume.tags.addAll(call.values("--addtag"));
+    volume.tags.removeAll(call.values("--deltag"));
+    return "  Logical volume " + call.last() + " changed.\n";
+  }
+
+  private String create(ToolCall call) throws ToolFailure {
     String target = call.operands().get(1);
     Optional<LogicalVolume> origin =
         call.has("--snapshot") ? Optional.of(volume(target)) : Optional.empty();
-    Group group = origin.isPresent() ? origin.get().group : groups.get(target);
-    if (group == null) {
-      throw new ToolFailure(FAILED, "  Volume group \"%s\" not found".formatted(target));
-    }
+    Group group = origin.isPresent() ? origin.get().group : group(target);
     String name = call.value("--name");
     if (volumes.containsKey(group.name + "/" + name)) {
       throw new ToolFailure(
@@ -168,12 +188,13 @@ public final class SimulatedLvm implements SimulatedTool {
     add(
         new LogicalVolume(group, name, extents * EXTENT, origin),
         call.values("--addtag").toArray(String[]::new));
+    return "  Logical volume \"" + name + "\" created.\n";
   }
 
-  private void extendSnapshot(ToolCall call) throws ToolFailure {
+  private String extendSnapshot(ToolCall call) throws ToolFailure {
     long extents = Long.parseLong(call.value("--extents"));
     LogicalVolume volume = volume(call.last());
-    if (volume.origin.isEmpty() || volume.isInvalid()) {
+    if (volume.origin.isEmpty() || volume.isInvalid() || !call.value("--extents").startsWith("+")) {
       throw call.unknown();
     }
     if (extents * EXTENT > volume.group.freeBytes) {
@@ -184,17 +205,21 @@ public final class SimulatedLvm implements SimulatedTool {
     }
     volume.group.freeBytes -= extents * EXTENT;
     volume.bytes += extents * EXTENT;
+    return "  Logical volume " + call.last() + " successfully resized.\n";
   }
 
-  private void remove(String name) throws ToolFailure {
+  private String remove(String name) throws ToolFailure {
     LogicalVolume volume = volume(name);
     if (volume.attached) {
       throw new ToolFailure(FAILED, "  Logical volume " + name + " is used by another device.");
     }
+    StringBuilder output = new StringBuilder();
     for (LogicalVolume gone : Stream.concat(snapshots(volume), Stream.of(volume)).toList()) {
       volumes.values().remove(gone);
       gone.group.freeBytes += gone.bytes;
+      output.append("  Logical volume \"%s\" successfully removed.\n".formatted(gone.name));
     }
+    return output.toString();
   }
 
   private void abortMoves(ToolCall call) {
@@ -207,8 +232,20 @@ public final class SimulatedLvm implements SimulatedTool {
     }
   }
 
-  private LogicalVolume volume(String name) throws ToolFailure {
-    return Optional.ofNullable(volumes.get(name))
+  private Group group(String name) throws ToolFailure {
+    return Optional.ofNullable(groups.get(name))
+        .orElseThrow(() ->
+            new ToolFailure(
+                FAILED,
+                "  Volume group \"" + name + "\" not found",
+                "  Cannot process volume group " + name));
+  }
+
+  private LogicalVolume volume(String nameOrPath) throws ToolFailure {
+    String name = nameOrPath.replaceFirst("^/dev/", "");
+    return volumesOf(group(name.split("/", 2)[0]))
+        .filter(one -> name.endsWith("/" + one.name))
+        .findFirst()
         .orElseThrow(
             () -> new ToolFailure(FAILED, "  Failed to find logical volume \"" + name + "\""));
   }
@@ -221,12 +258,13 @@ public final class SimulatedLvm implements SimulatedTool {
     return volumes.values().stream().filter(one -> one.group.equals(group));
   }
 
-  private Stream<Map<String, Object>> volumeRows(ToolCall call) {
+  private Stream<Map<String, Object>> volumeRows(ToolCall call) throws ToolFailure {
     List<Map<String, Object>> rows = new ArrayList<>();
-    for (LogicalVolume volume : volumes.values()) {
-      if (call.operands().size() > 1 && !call.has(volume.group.name)) {
-        continue;
-      }
+    Stream<LogicalVolume> selected =
+        call.operands().size() > 1
+            ? volumesOf(group(call.operands().getLast()))
+            : volumes.values().stream();
+    for (LogicalVolume volume : selected.toList()) {
       rows.add(volumeRow(volume));
       if (call.has("--all") && volume.move.isPresent()) {
         Map<String, Object> mirror = groupRow(volume.group);

@@ -66,6 +66,7 @@ public final class SparseBlocks implements SimulatedBlockDevice {
 
   /** Counts whole chunks, even those that were overwritten with the same data. */
   long bytesWrittenSince(SparseBlocks copy) {
+    // The entries compare their arrays by identity.
     return CHUNK
         * chunks.entrySet().stream()
             .filter(chunk -> !copy.chunks.entrySet().contains(chunk))

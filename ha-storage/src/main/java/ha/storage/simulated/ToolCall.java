@@ -13,6 +13,8 @@ public record ToolCall(List<String> words, String input) {
       Map.of(
           "lvm",
           Set.of("--config", "--name", "--addtag", "--deltag", "--activate"),
+          "mkdir",
+          Set.of("-m"),
           "xorrisofs",
           Set.of("-V", "-o"));
 

@@ -3,13 +3,16 @@ package ha.storage.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.agents.command.Command;
 import ha.host.drbd.DrbdAction;
 import ha.host.lvm.LvmDriver;
 import ha.host.lvm.LvmRow;
 import ha.storage.host.DiskFile;
 import ha.storage.host.StorageTools;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,9 +63,11 @@ final class SimulatedHostTest {
     assertThat(tools.query(LvmDriver.snapshotUsage()).getFirst().snapshotUsedBytes())
         .isEqualTo(EXTENT / 2);
 
-    origin.write(EXTENT, new byte[EXTENT]);
-    assertThatThrownBy(() -> host.open("/dev/ha/old", false))
-        .hasMessageContaining("Input/output error");
+    try (DiskFile snapshot = host.open("/dev/ha/old", false)) {
+      origin.write(EXTENT, new byte[EXTENT]);
+      assertThatThrownBy(() -> snapshot.read(ByteBuffer.allocate(1), 0))
+          .hasMessageContaining("Input/output error");
+    }
     tools.run(LvmDriver.remove("ha/web"));
     assertThat(group.freeBytes).isEqualTo(4 * EXTENT);
   }
@@ -72,7 +77,23 @@ final class SimulatedHostTest {
     host.drbd.up("web").attach(100, host.lvm.addVolume(group, "web", EXTENT), 4096);
     assertThatThrownBy(() -> host.open("/dev/drbd100", false))
         .hasMessageContaining("Wrong medium type");
+    assertThatThrownBy(() -> host.open("/dev/drbd100", true))
+        .hasMessageContaining("Read-only file system");
     assertThat(tools.succeeds(LvmDriver.remove("ha/web"))).isFalse();
+  }
+
+  @Test
+  void aCallerThatParsesTheOutputGetsNoErrorText() throws Exception {
+    Command remove = Command.of(LvmDriver.remove("other/web"), new TreeMap<>());
+    assertThat(host.run(remove, Duration.ZERO).output())
+        .isEqualTo("  Volume group \"other\" not found\n  Cannot process volume group other\n");
+    assertThat(host.run(remove.forParsing(), Duration.ZERO).output()).isEmpty();
+  }
+
+  @Test
+  void anEmptyDrbdConfigurationCanBeDumped() throws Exception {
+    assertThat(tools.succeeds("drbdadm", "dump", "all")).isTrue();
+    assertThat(tools.succeeds("drbdadm", "dump", "web")).isFalse();
   }
 
   @ParameterizedTest

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The program {@code virsh}, with transient domains. */
 public final class SimulatedLibvirt implements SimulatedTool {
@@ -24,6 +25,8 @@ public final class SimulatedLibvirt implements SimulatedTool {
    */
   public record CpuModel(
       String name, String vendor, boolean usable, List<String> missingFeatures) {}
+
+  private static final String INVALID = "Requested operation is not valid: ";
 
   public final List<SimulatedDomain> domains = new ArrayList<>();
   public final List<CpuModel> cpuModels = new ArrayList<>();
@@ -39,14 +42,19 @@ public final class SimulatedLibvirt implements SimulatedTool {
 
   @Override
   public String run(ToolCall call) throws ToolFailure {
-    if (call.verb().startsWith("'")) {
-      return batch(call);
-    }
+    return call.verb().startsWith("'") ? batch(call) : execute(call) + unlessQuiet(call, "\n");
+  }
+
+  private static String unlessQuiet(ToolCall call, String text) {
+    return call.has("--quiet") ? "" : text;
+  }
+
+  private String execute(ToolCall call) throws ToolFailure {
     return switch (call.verb()) {
       case "echo" -> call.last();
       case "capabilities" -> "<capabilities/>\n";
       case "domcapabilities" -> domainCapabilities();
-      case "hypervisor-cpu-compare" -> compareCpu(call.input());
+      case "hypervisor-cpu-compare" -> compareCpu(call);
       case "net-list" -> "";
       case "list" -> lines(domains, domain -> row(call, domain));
       case "domstats" ->
@@ -55,22 +63,36 @@ public final class SimulatedLibvirt implements SimulatedTool {
               SimulatedLibvirt::statistics);
       case "suspend" -> {
         domain(call).paused = true;
-        yield "Domain '" + call.last() + "' suspended\n";
+        yield unlessQuiet(call, "Domain '" + call.last() + "' suspended\n");
       }
       case "resume" -> {
+        if (!domain(call).paused) {
+          throw error(
+              "Failed to resume domain '" + call.last() + "'",
+              INVALID + "domain is already running");
+        }
         domain(call).paused = false;
-        yield "Domain '" + call.last() + "' resumed\n";
+        yield unlessQuiet(call, "Domain '" + call.last() + "' resumed\n");
       }
       case "qemu-agent-command", "domfsfreeze", "domfsthaw" -> askAgent(call);
       default -> throw call.unknown();
     };
   }
 
+  /** Only the last command determines the exit code. The errors of the others are not printed. */
   private String batch(ToolCall call) throws ToolFailure {
     StringBuilder output = new StringBuilder();
-    for (String command : call.last().replace("'", "").split("; ", -1)) {
-      output.append(
-          run(new ToolCall(List.of((call.program() + " " + command).split(" ", -1)), "")));
+    String[] commands = call.last().replace("'", "").split("; ", -1);
+    for (int i = 0; i < commands.length; i++) {
+      List<String> words = new ArrayList<>(call.words().subList(0, call.words().size() - 1));
+      words.addAll(List.of(commands[i].split(" ", -1)));
+      try {
+        output.append(run(new ToolCall(words, "")));
+      } catch (ToolFailure e) {
+        if (i == commands.length - 1) {
+          throw e;
+        }
+      }
     }
     return output.toString();
   }
@@ -78,23 +100,41 @@ public final class SimulatedLibvirt implements SimulatedTool {
   private String askAgent(ToolCall call) throws ToolFailure {
     SimulatedDomain domain = domain(call);
     if (domain.paused) {
-      throw new ToolFailure(1, "error: Requested operation is not valid: domain is not running");
+      throw agentError(call, INVALID + "domain is not running");
     }
     if (!domain.hasAgent) {
-      throw new ToolFailure(
-          1, "error: Guest agent is not responding: QEMU guest agent is not connected");
+      throw agentError(call, "Guest agent is not responding: QEMU guest agent is not connected");
     }
     if (call.has("domfsfreeze")) {
+      if (domain.frozen) {
+        throw agentError(
+            call,
+            "internal error: unable to execute QEMU agent command 'guest-fsfreeze-freeze':"
+                + " Command guest-fsfreeze-freeze has been disabled: the agent is in frozen state");
+      }
       domain.frozen = true;
-      return "Froze 2 filesystem(s)\n";
+      return unlessQuiet(call, "Froze 2 filesystem(s)\n");
     } else if (call.has("domfsthaw")) {
       int thawed = domain.frozen ? 2 : 0;
       domain.frozen = false;
-      return "Thawed " + thawed + " filesystem(s)\n";
+      return unlessQuiet(call, "Thawed " + thawed + " filesystem(s)\n");
     } else if (call.has("{\"execute\":\"guest-ping\"}")) {
       return "{\"return\":{}}\n";
     }
     throw call.unknown();
+  }
+
+  private static ToolFailure agentError(ToolCall call, String cause) {
+    return switch (call.verb()) {
+      case "domfsfreeze" -> error("Unable to freeze filesystems", cause);
+      case "domfsthaw" -> error("Unable to thaw filesystems", cause);
+      default -> error(cause);
+    };
+  }
+
+  private static ToolFailure error(String... lines) {
+    return new ToolFailure(
+        1, Stream.of(lines).map(line -> "error: " + line).toArray(String[]::new));
   }
 
   private SimulatedDomain domain(ToolCall call) throws ToolFailure {
@@ -102,7 +142,7 @@ public final class SimulatedLibvirt implements SimulatedTool {
     return domains.stream()
         .filter(domain -> domain.hasNameOrId(name) || domain.uuid.equals(name))
         .findFirst()
-        .orElseThrow(() -> new ToolFailure(1, "error: failed to get domain '" + name + "'"));
+        .orElseThrow(() -> error("failed to get domain '" + name + "'"));
   }
 
   private static String row(ToolCall call, SimulatedDomain domain) {
@@ -136,7 +176,9 @@ public final class SimulatedLibvirt implements SimulatedTool {
         + "</mode></cpu></domainCapabilities>\n";
   }
 
-  private String compareCpu(String xml) throws ToolFailure {
+  private String compareCpu(ToolCall call) throws ToolFailure {
+    String xml = call.input();
+    String file = call.value("--file");
     List<String> disabled =
         ToolText.found(Pattern.compile("policy='disable' name='([^']+)'"), xml).toList();
     if (cpuModels.stream()
@@ -144,9 +186,12 @@ public final class SimulatedLibvirt implements SimulatedTool {
             xml.contains(">" + model.name() + "<")
                 && model.usable()
                 && disabled.containsAll(model.missingFeatures()))) {
-      throw new ToolFailure(1, "error: the CPU is incompatible with host CPU");
+      throw error(
+          "Failed to compare hypervisor CPU with " + file, "the CPU is incompatible with host CPU");
     }
-    return "";
+    return "The CPU provided by hypervisor on the host is a superset of CPU described in "
+        + file
+        + "\n";
   }
 
   private static <T> String lines(Collection<T> items, Function<T, String> line) {

@@ -41,10 +41,18 @@ public final class SimulatedXen implements SimulatedTool {
       case "pause" -> domain(call).paused = true;
       case "unpause" -> domain(call).paused = false;
       case "block-attach" -> domain(call).disks.put(setting(call, "vdev"), setting(call, "target"));
-      case "block-detach" -> domain(call).disks.remove(call.last());
+      case "block-detach" -> {
+        if (domain(call).disks.remove(call.last()) == null) {
+          throw new ToolFailure(1, "Error: Device " + call.last() + " not connected.");
+        }
+      }
       case "network-attach" ->
           domain(call).interfaces.put(setting(call, "mac"), setting(call, "bridge"));
-      case "network-detach" -> domain(call).interfaces.remove(call.last());
+      case "network-detach" -> {
+        if (domain(call).interfaces.remove(call.last()) == null) {
+          throw new ToolFailure(1, "Unknown device " + call.last() + ".");
+        }
+      }
       case "cd-insert" -> domain(call).disks.put(call.operands().get(2), call.last());
       case "cd-eject" -> domain(call).disks.put(call.last(), "");
       default -> throw call.unknown();
@@ -54,10 +62,11 @@ public final class SimulatedXen implements SimulatedTool {
 
   private SimulatedDomain domain(ToolCall call) throws ToolFailure {
     String name = call.operands().get(1);
+    String code = call.has("block-attach") ? "" : " (rc=-6)";
     return domains.stream()
         .filter(domain -> domain.hasNameOrId(name))
         .findFirst()
-        .orElseThrow(() -> new ToolFailure(1, name + " is an invalid domain identifier (rc=-6)"));
+        .orElseThrow(() -> new ToolFailure(1, name + " is an invalid domain identifier" + code));
   }
 
   private static String setting(ToolCall call, String key) {
