@@ -55,7 +55,7 @@ final class BackupRepairTest extends BackupJobFixture {
     assertThat(run(PRUNE).failures())
         .singleElement()
         .matches(failure -> failure.action() == JobAction.READ_REPOSITORY);
-    assertThat(problems()).containsExactly("backup-repository-damaged");
+    assertThat(problems()).containsExactly("last-backup-failed", "backup-repository-damaged");
     assertThat(submit(RUN).warnings())
         .singleElement()
         .asString()
@@ -69,7 +69,7 @@ final class BackupRepairTest extends BackupJobFixture {
     byte[] lost = Arrays.copyOf(snapshot, BYTES);
     snapshot = diskStillHasIt ? snapshot : TestRepository.random(BYTES + 4098);
     assertThat(run(new RepairBackups()).cause()).isEmpty();
-    assertThat(problems()).containsExactly("backup-repair-running");
+    assertThat(problems()).containsExactly("last-backup-failed", "backup-repair-running");
     assertThatThrownBy(() -> submit(PRUNE)).hasMessageContaining("no backup expires");
     while (!due().isEmpty()) {
       assertThat(run(due().getFirst()).cause()).isEmpty();
@@ -99,7 +99,7 @@ final class BackupRepairTest extends BackupJobFixture {
 
     assertThat(run(PRUNE).state()).isEqualTo(JobState.FAILED);
 
-    assertThat(problems()).containsExactly("backup-repository-damaged");
+    assertThat(problems()).containsExactly("last-backup-failed", "backup-repository-damaged");
     assertThat(restic.contents(TIMEOUT).backups()).hasSize(2);
   }
 
@@ -116,7 +116,8 @@ final class BackupRepairTest extends BackupJobFixture {
     assertThat(finish(test).cause()).contains("is damaged");
 
     assertThat(finish(prune).cause()).contains("no backup expires");
-    assertThat(problems()).containsExactly("restore-test-failed", "backup-repository-damaged");
+    assertThat(problems())
+        .containsExactly("last-backup-failed", "restore-test-failed", "backup-repository-damaged");
   }
 
   @Test
