@@ -57,8 +57,9 @@ public final class SimulatedHost implements StorageHost {
 
   public SimulatedHost() {
     install(files, "test", "mkdir", "rm", "mv", "xorrisofs");
-    install(lvm, "lvm");
-    install(drbd, "drbdadm", "drbdsetup");
+    install(lvm, SimulatedLvm.PROGRAM);
+    install(drbd, "drbdadm");
+    install(drbd, "drbdsetup");
     install(shell, "sh");
     // The host has no write caches, permissions, udev or timers.
     install(_ -> "", "sync", "chmod", "udevadm", "systemd-run");

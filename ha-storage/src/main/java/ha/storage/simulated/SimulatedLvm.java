@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 
 /** LVM with one disk in each volume group. A volume is named {@code GROUP/VOLUME}. */
 public final class SimulatedLvm implements SimulatedTool {
+  static final String PROGRAM = "lvm";
+
   private static final long EXTENT = 4 << 20;
   private static final int FAILED = 5;
 

@@ -11,7 +11,7 @@ public record ToolCall(List<String> words, String input) {
   /** The options whose value can be the next word, by program. */
   private static final Map<String, Set<String>> WITH_VALUE =
       Map.of(
-          "lvm",
+          SimulatedLvm.PROGRAM,
           Set.of("--config", "--name", "--addtag", "--deltag", "--activate"),
           "mkdir",
           Set.of("-m"),
