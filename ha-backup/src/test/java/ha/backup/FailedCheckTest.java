@@ -8,6 +8,7 @@ import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.job.BackupDetail;
 import ha.model.job.Job;
 import ha.model.job.JobState;
+import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup does not count as good while the check that it relies on has failed. */
+@NeedsPackages
 final class FailedCheckTest extends BackupJobFixture {
   private static final RunBackup SCHEDULED = new RunBackup(SubjectKind.VOLUME, "files", true);
 

@@ -10,6 +10,7 @@ import ha.api.RequestLimits;
 import ha.core.api.Routes;
 import ha.model.json.Json;
 import ha.testing.GoldenFiles;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,6 +44,7 @@ class OpenApiTest {
   }
 
   @Test
+  @Slow
   void descriptionIsValid() {
     assertThat(OpenApiValidator.documentErrors(GENERATED)).isEmpty();
     assertThat(OpenApiValidator.documentErrors(GENERATED.replace("\"query\"", "\"url\"")))

@@ -6,6 +6,7 @@ import ha.cli.Hactl;
 import ha.model.yaml.YamlReader;
 import ha.testing.Needs;
 import ha.testing.NeedsPackages;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,6 +66,7 @@ class ManualTest {
 
   @ParameterizedTest
   @MethodSource("pages")
+  @Slow
   void exampleCommandsCanBeParsed(Map.Entry<String, Roff> page) {
     List<String> examples =
         EXAMPLE.matcher(page.getValue().toString()).results().map(ManualTest::typed).toList();

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.simulation.RoughHour.Ending;
 import ha.simulation.RoughHour.Trial;
+import ha.testing.Slow;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs only the first minutes. {@code bin/simulate --rough} runs the whole hour. */
+@Slow
 final class AdaptiveTimeoutTest {
   private static Ending run(Trial trial, int nodes) {
     Ending ending = RoughHour.run(trial, 1, nodes, Duration.ofMinutes(4), Duration.ofSeconds(50));

@@ -6,6 +6,7 @@ import ha.api.Order;
 import ha.api.ReplicaProblems;
 import ha.model.ResourceId;
 import ha.simulation.cluster.VolumeWorkload;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hanging disk on the active server needs no person. */
+@Slow
 final class HangingDiskTest {
   private static final String TIMEOUT = ", hanging-disk-timeout: 30s";
 

@@ -19,6 +19,7 @@ import ha.model.json.Json;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.simulation.cluster.VolumeWorkload;
 import ha.simulation.world.Machine;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The last healthy server keeps working, and its owner can always start it. */
+@Slow
 final class LastServerTest {
   private static final Duration FOREVER = Duration.ofDays(1);
 

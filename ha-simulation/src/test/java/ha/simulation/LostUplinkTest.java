@@ -7,12 +7,14 @@ import ha.simulation.cluster.VolumeWorkload;
 import ha.simulation.fault.Fault;
 import ha.simulation.world.Machine;
 import ha.simulation.world.Trouble;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A lost uplink with the VMs and volumes that {@code hactl vm create} configures. */
+@Slow
 final class LostUplinkTest {
   @Test
   void everyVmIsReachableAgainBeforeTheRepair() {

@@ -10,6 +10,7 @@ import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobState;
 import ha.model.ledger.ClusterRecord;
 import ha.model.volume.VerifyState;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The real schedules start every job here, while the leader loses its power. */
+@Slow
 final class ScheduledJobsTest {
   private static final ResourceId VOLUME = new ResourceId("web-disk");
   private static final String YAML =

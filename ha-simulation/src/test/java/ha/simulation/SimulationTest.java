@@ -53,6 +53,7 @@ final class SimulationTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {20, 27})
+  @Slow
   void theLastValueOfAnAttributeWins(long seed) {
     Run run = run(seed, 0, Variant.SOUND);
     assertThat(run.violation()).isEmpty();

@@ -24,6 +24,7 @@ import ha.simulation.oracle.Violation;
 import ha.simulation.world.ReplicaServer;
 import ha.simulation.world.Weakness;
 import ha.simulation.world.World;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes that cannot fence each other, with the default timeouts. */
+@Slow
 final class TakeoverWindowTest {
   private static final String YAML =
       """

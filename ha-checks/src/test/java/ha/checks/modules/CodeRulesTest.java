@@ -22,6 +22,7 @@ class CodeRulesTest {
 
   static List<String> methodsOfImpure() throws ClassNotFoundException {
     return Arrays.stream(Class.forName(SAMPLES + ".impure.Impure").getDeclaredMethods())
+        .filter(method -> !method.isSynthetic()) // JaCoCo adds one.
         .map(Method::getName)
         .sorted()
         .toList();

@@ -3,6 +3,7 @@ package ha.cli.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.secret.SecretMasking;
+import ha.testing.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,6 +80,7 @@ class SecretMaskingTest {
 
   /** Nested JSON, as in the attribute in which a node reports how its last daemon ended. */
   @Test
+  @Slow
   void longTextsAreNoTrouble() {
     String told = "\\\\\\\"".repeat(50_000);
     String text =

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.membership.ledger.DiskWrite;
 import ha.model.Turns;
 import ha.model.ledger.LedgerEntry;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests invariants for events at any moment. The scenarios cover specific moments. */
+@Slow
 final class RandomTimingTest {
   /** An isolated node declares no peer lost, in whatever order the links return. */
   @Test

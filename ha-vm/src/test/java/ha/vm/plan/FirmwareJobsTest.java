@@ -24,6 +24,7 @@ import ha.model.yaml.read.VmExpansion;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.storage.host.DrbdConfigFile;
 import ha.testing.Needs;
+import ha.testing.NeedsPackages;
 import ha.vm.VmCluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,6 +64,7 @@ final class FirmwareJobsTest {
 
   /** The variables are filled as a resource of their own, before they join the VM's resource. */
   @Test
+  @NeedsPackages
   void drbdadmAcceptsTheFileOfEachVolume(@TempDir Path directory) throws Exception {
     Needs.file(DRBDADM, "drbd-utils");
     cluster.create(WEB);
