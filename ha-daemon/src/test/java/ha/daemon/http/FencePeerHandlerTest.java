@@ -36,6 +36,7 @@ import ha.model.yaml.YamlReader;
 import ha.policy.Scheduler;
 import ha.posix.ProgramFiles;
 import ha.testing.Needs;
+import ha.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The handlers of DRBD and of dlm_controld as they are installed, and the leader's handler behind
  * the API's real socket.
  */
+@Slow
 final class FencePeerHandlerTest {
   private static final Path SCRIPT =
       Path.of("..", "packaging", "drbd", "had-fence-peer").toAbsolutePath().normalize();

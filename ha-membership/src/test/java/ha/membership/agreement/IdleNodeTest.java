@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.definition.ClusterSettings;
 import ha.model.ledger.LedgerEntry;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,7 @@ final class IdleNodeTest {
 
   @ParameterizedTest
   @MethodSource("momentsOfTwoBeats")
+  @Slow
   void shorteningTheTimeoutDuringSlowHeartbeatsLosesNoNode(int millis) {
     World world = formed(Map.of("detection", "5s", "lease", "4s"), "a b c d e f g");
     Map<String, String> times = Map.of("detection", "600ms", "lease", "480ms");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ha.model.NodeName;
+import ha.testing.Slow;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A peer's process is killed while its host keeps running. */
 @Timeout(600)
+@Slow
 class ProcessGoneTest {
   private static final Duration SOON = Duration.ofMinutes(2);
 

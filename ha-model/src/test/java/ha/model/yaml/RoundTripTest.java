@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
+import ha.testing.Slow;
 import org.junit.jupiter.api.Test;
 
 class RoundTripTest {
   private static final int CASES = 300;
 
   @Test
+  @Slow
   void randomConfigurationsSurviveARoundTrip() {
     for (long seed = 0; seed < CASES; seed++) {
       RoundTrip.check("seed " + seed, RandomDefinitions.of(seed));

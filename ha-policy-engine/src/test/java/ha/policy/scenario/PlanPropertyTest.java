@@ -15,12 +15,14 @@ import ha.model.snapshot.Standing;
 import ha.policy.Deadlocks;
 import ha.policy.Scheduler;
 import ha.policy.whatif.SnapshotAfterPlan;
+import ha.testing.Slow;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks the invariants of plans on seeded random clusters. */
+@Slow
 final class PlanPropertyTest {
   private static final int SEEDS = Integer.getInteger("seeds", 600);
   private static final long FIRST = Long.getLong("first-seed", 1);
