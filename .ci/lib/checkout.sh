@@ -45,12 +45,12 @@ fresh_checkout() {
 # With the jars in the local Maven repository, each module can be tested without the modules that it depends on.
 finish_build() {
   as_user mvn -B -ntp -q -DskipTests "$no_rebuild" -pl '!packaging,!ha-checks,!ha-e2e,!ha-specs' install
-  as_user sh -c 'mkdir -p target && git rev-parse HEAD >target/built-commit'
+  as_user sh -c 'mkdir -p target && touch target/built'
 }
 
-# Fails if no earlier stage has built the last commit.
+# Fails if no earlier stage has cloned the last commit.
 reuse_clone() {
-  [[ $(cat ~newcomer/ha/target/built-commit 2>/dev/null) == "$(git rev-parse HEAD)" ]] || return
+  [[ $(.ci/newcomer --with-packages git rev-parse HEAD 2>/dev/null) == "$(git rev-parse HEAD)" ]] || return
   warn_about_changes
   chown -R newcomer: ~newcomer # Tests that ran as root have left files.
   cd ~newcomer/ha || exit
@@ -58,8 +58,8 @@ reuse_clone() {
 
 built_checkout() {
   if ((EUID == 0)); then
-    reuse_clone && return
-    fresh_checkout
+    reuse_clone || fresh_checkout
+    [[ ! -e target/built ]] || return 0
   fi
   step "Build"
   as_user mvn -B -ntp -q -DskipTests verify

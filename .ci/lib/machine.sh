@@ -34,6 +34,9 @@ use_jdk() {
   export JAVA_HOME=$java_home
 }
 
+# Most systems have these, so .ci/newcomer does not hide them.
+common_packages=(bzip2 curl gpg gpg-agent xz-utils zstd)
+
 install_packages() {
   ((EUID == 0)) && command -v apt-get >/dev/null || return 0
   local -a missing=()
@@ -41,7 +44,7 @@ install_packages() {
   while read -r package; do
     # shellcheck disable=SC2016 # dpkg-query expands it
     [[ -z $package || $(dpkg-query -W -f '${Status}' "$package" 2>/dev/null) == *'ok installed'* ]] || missing+=("$package")
-  done < <(sed 's/#.*//' .ci/packages lab/vm/host-packages)
+  done < <(sed 's/#.*//' .ci/packages lab/vm/host-packages && printf '%s\n' "${common_packages[@]}")
   ((${#missing[@]} > 0)) || return 0
   echo "Installing ${missing[*]}"
   retry apt-get -qq update

@@ -8,10 +8,7 @@ job_logs=
 # start_job NAME COMMAND...   The command can be a function of .ci/stage.
 start_job() {
   local -a isolated=()
-  if [[ -z $job_logs ]]; then
-    job_logs=$(mktemp -d)
-    trap 'rm -rf -- "$job_logs"' EXIT
-  fi
+  [[ -n $job_logs ]] || job_logs=$(mktemp -d)
   if ((EUID == 0)); then
     # Each job gets its own mounts. A file system stays in use while any process has a copy of its mount, and ip(8) reports
     # errors for another job's network namespaces.
