@@ -68,13 +68,18 @@ record BackupRecords(JobContext context, Job job) {
         coverage().statusOrNew(backup.subject(), backup.settings().repository(), job.started());
     return BackupDetail.stored(job)
         .map(status::completed)
-        .orElseGet(() ->
-            status.failed(
-                context.at(),
-                job.id(),
-                job.cause(),
-                job.canceledBy().isPresent(),
-                Optional.of(backup.node())));
+        .orElseGet(() -> afterFailure(status, backup));
+  }
+
+  private BackupStatus afterFailure(BackupStatus status, BackupDetail backup) {
+    boolean canceled = job.canceledBy().isPresent();
+    // A cancellation must not hide an earlier failure. Known damage is reported anyway, and its
+    // repair must see the cancellation.
+    if (canceled && status.hasFailed() && coverage().damage().isEmpty()) {
+      var earlier = status.failure().orElseThrow();
+      return status.failed(context.at(), earlier.job(), earlier.cause(), false, earlier.node());
+    }
+    return status.failed(context.at(), job.id(), job.cause(), canceled, Optional.of(backup.node()));
   }
 
   /** The cluster state must not show a backup that the repository no longer has (S17). */

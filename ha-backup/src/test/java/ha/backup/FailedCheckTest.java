@@ -76,6 +76,18 @@ final class FailedCheckTest extends BackupJobFixture {
     assertThat(run(SCHEDULED).cause()).contains("is damaged");
   }
 
+  @Test
+  void aCanceledBackupClearsNoFailure() throws Exception {
+    run(SCHEDULED);
+    pruneWithoutTheRepository();
+    submit(RUN);
+    leader.cancel(false);
+    finish(leader.job());
+
+    assertThat(problems()).containsExactly("last-backup-failed", "backup-prune-failed");
+    assertThat(due()).doesNotContain(SCHEDULED);
+  }
+
   private void pruneWithoutTheRepository() throws Exception {
     Path repository = node.root.resolve("repository");
     Path away = Files.move(repository, node.root.resolve("away"));
