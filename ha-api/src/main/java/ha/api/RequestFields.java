@@ -33,7 +33,9 @@ public final class RequestFields {
           "FenceConfirmOrder.ignorePowerState",
           "1.1",
           "LeadAloneOrder.ignorePowerState",
-          "1.1");
+          "1.1",
+          "RollBackSnapshot.includeDetached",
+          "1.2");
 
   private RequestFields() {}
 

@@ -212,10 +212,20 @@ public sealed interface VolumeRequest {
    * Destroys all that the VM has written since the snapshot.
    *
    * @param id if present, the snapshot must have it; a name can be reused after the confirmation
+   * @param includeDetached also overwrite the disks that were detached at the time of the snapshot
    */
   record RollBackSnapshot(
-      ResourceId name, String snapshot, Optional<String> id, boolean keepSettings)
-      implements SnapshotRequest {}
+      ResourceId name,
+      String snapshot,
+      Optional<String> id,
+      boolean keepSettings,
+      Optional<Boolean> includeDetached)
+      implements SnapshotRequest {
+    public RollBackSnapshot(
+        ResourceId name, String snapshot, Optional<String> id, boolean keepSettings) {
+      this(name, snapshot, id, keepSettings, Optional.empty());
+    }
+  }
 
   record RemoveSnapshot(ResourceId name, String snapshot) implements SnapshotRequest {}
 

@@ -3,6 +3,7 @@ package ha.vm.snapshot;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,21 +34,24 @@ public record RestoredDisks(List<Integer> numbers) {
     return disk.volumeNumber().filter(numbers::contains).isPresent();
   }
 
-  /** One warning for each disk that is in use and is not overwritten. */
+  /** Names the attached disks that are kept, and the detached disks that are overwritten. */
   List<String> warnings(ManagedVolume volume, VmRecord before, VmRecord after) {
     String unfinished =
         volume
             .halfWritten()
             .map(" The unfinished '%s' may have overwritten a part of it."::formatted)
             .orElse("");
-    return before.stored().stream()
-        .filter(disk -> !disk.detached() && !includes(disk))
-        .map(disk ->
+    List<String> warnings = new ArrayList<>();
+    for (VmDevice disk : before.stored()) {
+      if (includes(disk) && disk.detached()) {
+        warnings.add("The detached disk '%s' is overwritten too.".formatted(disk.name()));
+      } else if (!includes(disk) && (!disk.detached() || volume.halfWritten().isPresent())) {
+        boolean attached = !disk.detached() && after.devices().contains(disk);
+        warnings.add(
             "The disk '%s' was not attached then. It %s, and keeps its data.%s"
-                .formatted(
-                    disk.name(),
-                    after.devices().contains(disk) ? "stays attached" : "is detached",
-                    unfinished))
-        .toList();
+                .formatted(disk.name(), attached ? "stays attached" : "is detached", unfinished));
+      }
+    }
+    return warnings;
   }
 }

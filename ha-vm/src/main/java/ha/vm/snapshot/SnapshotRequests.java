@@ -120,7 +120,8 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     Optional<VmSpec> saved = snapshot.vm().map(VmRecord::spec).filter(_ -> !request.keepSettings());
     RestoredDisks disks =
         RestoredDisks.of(
-            source.disks().stream().map(VolumeSnapshot.SnapshotDisk::number), snapshot.vm());
+            source.disks().stream().map(VolumeSnapshot.SnapshotDisk::number),
+            snapshot.vm().filter(_ -> !request.includeDetached().orElse(false)));
     PlanBuilder job =
         protectingOthers(OverwriteSteps.of(preflight, volume, snapshot.nodes()), snapshot)
             .ofVm(draft, current, saved, disks, JobAction.CHECK_SNAPSHOT, JobAction.WRITE_SNAPSHOT);

@@ -91,6 +91,30 @@ final class KeptDiskRollbackTest {
         .contains("'data'", "'vm restore web' may have overwritten");
   }
 
+  @Test
+  void aDetachedDiskIsRestoredOnRequestAndWithAWarning() throws Refusal {
+    detach();
+
+    JobAnswer answer =
+        cluster.submit(
+            new RollBackSnapshot(WEB, "old", Optional.empty(), false, Optional.of(true)));
+
+    assertThat(savedDisks(answer.job().orElseThrow().plan().volumes().getFirst()))
+        .containsExactly(0, 1);
+    assertThat(answer.warnings()).containsExactly("The detached disk 'data' is overwritten too.");
+  }
+
+  @Test
+  void theWarningNamesAnUnfinishedOverwriteOfADetachedDisk() throws Refusal {
+    detach();
+    theWarningNamesAnUnfinishedOverwrite();
+  }
+
+  private void detach() throws Refusal {
+    cluster.submit(ChangeVm.of(WEB, Map.of(), List.of("disks.data")));
+    cluster.finish();
+  }
+
   private static List<Integer> savedDisks(ManagedVolume volume) {
     return volume.snapshots().getFirst().disks().stream().map(SnapshotDisk::number).toList();
   }

@@ -103,6 +103,11 @@ record SnapshotCommands(Context context) {
     private boolean keepSettings;
 
     @Option(
+        names = "--include-detached",
+        description = "Also overwrite the disks that were detached at the time of the snapshot.")
+    private boolean includeDetached;
+
+    @Option(
         names = "--confirm",
         paramLabel = "VM",
         description = "The VM's name again, instead of the question.")
@@ -116,7 +121,12 @@ record SnapshotCommands(Context context) {
               .findFirst();
       return new JobStarter(context, options)
           .runConfirmedByName(
-              new RollBackSnapshot(vm, snapshot, found.map(SnapshotSummary::id), keepSettings),
+              new RollBackSnapshot(
+                  vm,
+                  snapshot,
+                  found.map(SnapshotSummary::id),
+                  keepSettings,
+                  Optional.of(true).filter(_ -> includeDetached)),
               "VM",
               vm,
               confirm,
