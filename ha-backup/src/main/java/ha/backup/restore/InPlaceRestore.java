@@ -44,10 +44,17 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
         .toList();
   }
 
+  /** Unlike a rollback, a restore also overwrites the disks that are still detached. */
   private RestoredDisks disks() {
     BackupManifest manifest = request.manifest();
-    return RestoredDisks.of(
-        manifest.files().stream().flatMap(file -> file.disk().stream()), manifest.vm());
+    List<Integer> saved = manifest.files().stream().flatMap(file -> file.disk().stream()).toList();
+    List<Integer> detachedThen = RestoredDisks.detached(manifest.vm());
+    List<Integer> detachedNow =
+        RestoredDisks.detached(preflight.context().record().vm(request.name()));
+    return new RestoredDisks(
+        saved.stream()
+            .filter(disk -> !detachedThen.contains(disk) || detachedNow.contains(disk))
+            .toList());
   }
 
   private JobPlan vm(VmRecord saved) throws Refusal {

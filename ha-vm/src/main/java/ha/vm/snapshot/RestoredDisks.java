@@ -21,13 +21,16 @@ public record RestoredDisks(List<Integer> numbers) {
 
   /** A snapshot or backup also has the disks that were detached, but the VM did not use them. */
   public static RestoredDisks of(Stream<Integer> saved, Optional<VmRecord> vm) {
-    List<Integer> detached =
-        vm.stream()
-            .flatMap(one -> one.stored().stream())
-            .filter(VmDevice::detached)
-            .flatMap(disk -> disk.volumeNumber().stream())
-            .toList();
+    List<Integer> detached = detached(vm);
     return new RestoredDisks(saved.filter(number -> !detached.contains(number)).toList());
+  }
+
+  public static List<Integer> detached(Optional<VmRecord> vm) {
+    return vm.stream()
+        .flatMap(one -> one.stored().stream())
+        .filter(VmDevice::detached)
+        .flatMap(disk -> disk.volumeNumber().stream())
+        .toList();
   }
 
   public boolean includes(VmDevice disk) {
