@@ -82,6 +82,10 @@ final class KeptDiskRollbackTest {
 
   @Test
   void theWarningNamesAnUnfinishedOverwrite() throws Refusal {
+    assertWarningAfterUnfinishedOverwrite();
+  }
+
+  private void assertWarningAfterUnfinishedOverwrite() throws Refusal {
     ManagedVolume marked = cluster.volume(WEB).withHalfWritten(Optional.of("vm restore web"));
     cluster.leader.commit(List.of(cluster.leader.context().recorded(marked)));
 
@@ -107,7 +111,7 @@ final class KeptDiskRollbackTest {
   @Test
   void theWarningNamesAnUnfinishedOverwriteOfADetachedDisk() throws Refusal {
     detach();
-    theWarningNamesAnUnfinishedOverwrite();
+    assertWarningAfterUnfinishedOverwrite();
   }
 
   private void detach() throws Refusal {
