@@ -84,7 +84,8 @@ public final class EmulatedHost implements StorageHost, AutoCloseable {
     List<String> command = new ArrayList<>(List.of(options.split(" ", -1)));
     // Without address randomization, QEMU translates each program only once.
     String kernel =
-        "console=ttyS0 quiet no_timer_check mitigations=off cryptomgr.notests panic=-1 norandmaps";
+        "console=ttyS0 quiet no_timer_check mitigations=off cryptomgr.notests panic=-1 norandmaps"
+            + " init_on_alloc=0";
     command.addAll(
         List.of(
             "-kernel",
