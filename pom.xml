@@ -358,6 +358,7 @@
                 <configuration>
                   <propertyName>coverage.agent</propertyName>
                   <includes><include>ha.*</include></includes>
+                  <excludes><exclude>*Test</exclude></excludes>
                 </configuration>
               </execution>
             </executions>

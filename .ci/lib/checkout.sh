@@ -89,8 +89,10 @@ modules_except() {
 # run_tests user|root TAGS MODULES [OPTION...]
 run_tests() {
   # A class can have tests with different tags, so the first tag becomes a part of its report's name.
-  local -a maven=(mvn -B -ntp --fail-at-end -Pcoverage "$no_rebuild" "-Dgroups=$2" "-Dsurefire.reportNameSuffix=${2%% *}"
+  local -a maven=(mvn -B -ntp --fail-at-end "$no_rebuild" "-Dgroups=$2" "-Dsurefire.reportNameSuffix=${2%% *}"
     -pl "$3" "${@:4}" test)
+  # Most slow tests are limited by the CPU, so recording their coverage would prolong CI.
+  [[ $2 == slow* ]] || maven+=(-Pcoverage)
   if [[ $1 == root ]]; then
     local repository=~newcomer/.m2/repository
     CI=true "${maven[@]}" "-Dmaven.repo.local=$repository"
