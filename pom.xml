@@ -89,7 +89,7 @@
     <coverage.agent/>
     <coverage.report>own</coverage.report>
     <!-- The options of every test JVM. A module may append more. -->
-    <test.jvm.args>@{coverage.agent} --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.args>
+    <test.jvm.args>@{coverage.agent} --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.args>
     <!-- A module sets "concurrent" to run its test classes in parallel. -->
     <test.classes>same_thread</test.classes>
     <!-- The same for the methods of one class, which must then share no state. -->

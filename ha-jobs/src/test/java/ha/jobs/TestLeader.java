@@ -18,6 +18,7 @@ import ha.api.job.VolumeRequest;
 import ha.jobs.runtime.NodeSteps;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.Definitions;
 import ha.model.job.Job;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
@@ -36,11 +37,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The leader of a two-node cluster, as far as jobs depend on it. Every entry is committed at once.
  */
 public final class TestLeader {
+  /** Each step of a job needs the configuration, and parsing it would dominate a test's time. */
+  private static final Map<String, Definitions> PARSED = new ConcurrentHashMap<>();
 
   public static final NodeName ALICE = new NodeName("alice");
   public static final NodeName BOB = new NodeName("bob");
@@ -101,7 +105,8 @@ public final class TestLeader {
     off.removeAll(lost);
     return new JobContext(
         now,
-        YamlReader.definitionsIn("cluster.yaml", yaml()).orElseThrow(),
+        PARSED.computeIfAbsent(
+            yaml(), text -> YamlReader.definitionsIn("cluster.yaml", text).orElseThrow()),
         record,
         members,
         inMaintenance,

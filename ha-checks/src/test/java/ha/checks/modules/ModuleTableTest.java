@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The product's classes follow the module table and the purity rules. */
 class ModuleTableTest {
-  private static final Modules MODULES = Modules.compiled(ROOT, TABLE.keySet());
+  private static final Modules MODULES = Modules.of(MAIN, ROOT, TABLE.keySet());
 
   private static final Pattern SLEEP = Pattern.compile("\\bsleep\\(|::sleep\\b");
 
@@ -59,7 +59,9 @@ class ModuleTableTest {
 
   @Test
   void productClassesAreLoaded() {
-    assertThat(MODULES.all().map(c -> c.getName())).contains("ha.model.NodeName");
+    assertThat(MODULES.all().map(c -> c.getName()))
+        .contains("ha.model.NodeName")
+        .hasSize(MAIN.size());
   }
 
   @Test

@@ -1,9 +1,9 @@
 package ha.checks.modules;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -24,16 +24,21 @@ record Modules(Map<String, JavaClasses> classes) {
     classes = Collections.unmodifiableMap(new TreeMap<>(classes));
   }
 
-  /** Imports target/classes of each module below {@code root}. */
-  static Modules compiled(Path root, Set<String> modules) {
+  /** Assigns the classes to the modules below {@code root} by their files. */
+  static Modules of(JavaClasses all, Path root, Set<String> modules) {
     Map<String, JavaClasses> classes = new TreeMap<>();
     for (String module : modules) {
       Path directory = root.resolve(module).resolve("target/classes");
       if (Files.isDirectory(directory)) {
-        classes.put(module, new ClassFileImporter().importPath(directory));
+        classes.put(
+            module, all.that(DescribedPredicate.describe(module, type -> isIn(directory, type))));
       }
     }
     return new Modules(classes);
+  }
+
+  private static boolean isIn(Path directory, JavaClass type) {
+    return Path.of(type.getSource().orElseThrow().getUri()).startsWith(directory);
   }
 
   /** All classes of all modules. */
