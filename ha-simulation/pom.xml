@@ -14,6 +14,7 @@
     <!-- On one thread, this module finishes last and leaves a core idle. -->
     <test.classes>concurrent</test.classes>
     <test.threads>2</test.threads>
+    <jit.level>1</jit.level>
   </properties>
 
   <dependencies>
@@ -27,10 +28,21 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- These tests compute for minutes, so they use the optimizing compiler. The oracle reads stack traces. -->
-          <argLine>${test.jvm.args} -XX:TieredStopAtLevel=4 -XX:-OmitStackTraceInFastThrow</argLine>
+          <!-- The oracle reads stack traces. -->
+          <argLine>${test.jvm.args} -XX:TieredStopAtLevel=${jit.level} -XX:-OmitStackTraceInFastThrow</argLine>
         </configuration>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The optimizing compiler pays off only in the slow tests. -->
+      <id>long-runs</id>
+      <activation><property><name>groups</name></property></activation>
+      <properties>
+        <jit.level>4</jit.level>
+      </properties>
+    </profile>
+  </profiles>
 </project>

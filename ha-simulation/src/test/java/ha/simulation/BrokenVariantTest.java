@@ -3,6 +3,7 @@ package ha.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.simulation.fault.Fault;
+import ha.testing.Slow;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The simulator detects deliberate defects. {@code bin/simulate --variants} checks all of them. */
+@Slow
 final class BrokenVariantTest {
   private static final int MAX_SEEDS = 60;
 

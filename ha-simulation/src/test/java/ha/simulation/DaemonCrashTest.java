@@ -8,6 +8,7 @@ import ha.model.snapshot.Standing;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.Hardware;
 import ha.simulation.world.Machine;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The grace period for a crashed daemon, with the default timeouts. Alice fences first. */
+@Slow
 final class DaemonCrashTest {
   private static final Duration RESTART = Duration.ofSeconds(6);
   private static final Duration NEVER = Duration.ofHours(1);

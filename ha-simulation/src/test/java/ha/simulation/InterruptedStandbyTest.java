@@ -8,6 +8,7 @@ import ha.api.OrderRequest;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.world.Machine;
 import ha.simulation.world.Trouble;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A standby that is reversed or loses its target does not restart the VM. */
+@Slow
 final class InterruptedStandbyTest {
   private final ScriptedCluster cluster = ScriptedCluster.withVm();
   private final Machine source =

@@ -11,6 +11,7 @@ import ha.core.call.ApiCall;
 import ha.model.ResourceId;
 import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.world.Trouble;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The progress that the leader reports to a waiting command. */
+@Slow
 final class ResourceProgressTest {
   private final ScriptedCluster cluster = new ScriptedCluster(1, 2, BlueprintWriter::withVolume);
 

@@ -17,6 +17,7 @@ import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.Hardware;
 import ha.simulation.world.Machine;
 import ha.simulation.world.MachinePower;
+import ha.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Two servers and a witness, with the fencing levels that {@code hactl init --witness} writes. */
+@Slow
 final class SurvivorTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final String YAML =

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import ha.membership.links.PacketReceiver.Verdict;
 import ha.model.NodeName;
+import ha.testing.Slow;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -94,6 +95,7 @@ class LinksTest {
   }
 
   @Test
+  @Slow
   void longMessagesArriveIntact() throws Exception {
     cluster(2, 2);
     try (TestNode a = start("a");
@@ -164,6 +166,7 @@ class LinksTest {
   }
 
   @Test
+  @Slow
   void aBadLinkLosesNothing() throws Exception {
     cluster(2, 1);
     try (UdpRelay toA = new UdpRelay(at("a").getFirst());
@@ -224,6 +227,7 @@ class LinksTest {
   }
 
   @Test
+  @Slow
   void eightNodesFormAFullMesh() throws Exception {
     cluster(8, 1);
     List<TestNode> all = nodes.keySet().stream().map(this::startUnchecked).toList();

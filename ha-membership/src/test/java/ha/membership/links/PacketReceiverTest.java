@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.membership.links.PacketReceiver.Verdict;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.testing.Slow;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -368,6 +369,7 @@ class PacketReceiverTest implements WireEvents {
   }
 
   @Test
+  @Slow
   void garbageAndDamageAreDropped() {
     prove();
     Random random = new Random(42);
