@@ -154,7 +154,9 @@ final class BackingDisks {
 
   /** Adds advice if a managed replica could not be brought up. */
   AgentResult withAdvice(AgentCall call, Drbd drbd, AgentResult result) {
-    return result instanceof AgentResult.Failed failed && drbd.isManaged()
+    return result instanceof AgentResult.Failed failed
+            && drbd.isManaged()
+            && !drbd.isMisconfigured()
         ? new AgentResult.Failed(
             failed.kind(),
             "%s; if the disk is missing or damaged, run: hactl volume replace-disk %s --node %s"

@@ -48,7 +48,7 @@ final class DisconnectedPrimary {
     boolean held = state.isHeldByFencing();
     BooleanSupplier alone = () -> cluster.continuesAlone(call.resource());
     if (held && !peers.areKnown() && state.isUpToDate() && alone.getAsBoolean()) {
-      resumeAfterHandler(call, drbd, alone);
+      resumeAfterHandler(call, drbd, state, alone);
       return;
     }
     if (held
@@ -77,7 +77,7 @@ final class DisconnectedPrimary {
             call.resource(), r -> new OutdatedPeers(cluster, state.resource(), call.clock()));
     BooleanSupplier allBehind = () -> marks.refusal(away).isEmpty();
     if (allBehind.getAsBoolean() && held) {
-      resumeAfterHandler(call, drbd, allBehind);
+      resumeAfterHandler(call, drbd, state, allBehind);
     }
   }
 
@@ -85,7 +85,8 @@ final class DisconnectedPrimary {
    * Lets a running handler finish, because it waits for the same permission. If both resume I/O at
    * the same moment, DRBD 8.4 starts two data generations, and later reports a split brain.
    */
-  private static void resumeAfterHandler(AgentCall call, Drbd drbd, BooleanSupplier stillPermitted)
+  private static void resumeAfterHandler(
+      AgentCall call, Drbd drbd, DrbdState state, BooleanSupplier stillPermitted)
       throws InterruptedException {
     for (int poll = 0; poll < HANDLER_POLLS && call.pause(HANDLER_POLL); poll++) {
       if (drbd.look() instanceof Drbd.Found.There(DrbdState now) && !now.isHeldByFencing()) {
@@ -93,7 +94,7 @@ final class DisconnectedPrimary {
       }
     }
     if (stillPermitted.getAsBoolean()) {
-      drbd.admin(DrbdAction.RESUME_IO);
+      drbd.resumeIo(state);
     }
   }
 }

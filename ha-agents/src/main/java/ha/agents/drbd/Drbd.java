@@ -43,6 +43,7 @@ final class Drbd {
   private Optional<DrbdConf> configuration = Optional.empty();
   private Optional<String> generation = Optional.empty();
   private boolean mayAllowTwoPrimaries;
+  private boolean misconfigured;
 
   /** Present if this operation uses the host view, and runs no query of its own. */
   private Optional<SteadyReplica> steady = Optional.empty();
@@ -171,11 +172,47 @@ final class Drbd {
 
   /** Runs {@code up} or {@code adjust}. A single replica must not keep listening for a peer. */
   AgentResult bringUp(DrbdAction command) throws InterruptedException {
-    AgentResult result = admin(command);
+    Answer answer = run(command);
+    AgentResult result =
+        isManaged() && answer.written().isEmpty() && reportsMissingAddress(answer)
+            ? bringUpWithoutAddress(command)
+            : result(command.title(), answer);
     if (result instanceof Ok && isSingle()) {
       admin(DrbdAction.DISCONNECT);
     }
     return result;
+  }
+
+  /**
+   * A port without a carrier can lose its address, which drbdadm requires but the kernel does not.
+   * The replica is then StandAlone until {@link Reconnection} finds the address.
+   */
+  private AgentResult bringUpWithoutAddress(DrbdAction action) throws InterruptedException {
+    Optional<List<List<String>>> commands =
+        tools.query(LOOK, DrbdDriver.commandsOf(action, resource));
+    if (commands.isEmpty()) {
+      return admin(action);
+    }
+    misconfigured = false;
+    for (List<String> command : commands.get()) {
+      AgentResult result = result(command.getFirst(), tools.change(command));
+      if (!(result instanceof Ok)) {
+        return result;
+      }
+    }
+    return AgentResult.OK;
+  }
+
+  /** True if the replica is StandAlone, and cannot connect because its address is missing. */
+  boolean waitsForAddress(DrbdState state) throws InterruptedException {
+    return state.isGivenUp()
+        && isManaged()
+        && reportsMissingAddress(runBriefly(DrbdAction.CHECK_CONFIGURATION));
+  }
+
+  /** True if the last change was refused because of DRBD's configuration. A retry is useless. */
+  boolean isMisconfigured() {
+    return misconfigured;
   }
 
   boolean isManaged() {
@@ -240,7 +277,26 @@ final class Drbd {
 
   /** Runs {@code drbdadm COMMAND RESOURCE}. */
   AgentResult admin(DrbdAction command) throws InterruptedException {
-    return result(command.title(), tools.change(command.on(resource)));
+    return result(command.title(), run(command));
+  }
+
+  private Answer run(DrbdAction command) throws InterruptedException {
+    Answer answer = tools.change(command.on(resource));
+    misconfigured =
+        answer instanceof Answer.Exited(int code, String output)
+            && code != 0
+            && DrbdDriver.reportsUnusableConfiguration(code, output);
+    return answer;
+  }
+
+  /** The kernel calls its handler through drbdadm, so this matters most when that tool fails. */
+  void resumeIo(DrbdState state) throws InterruptedException {
+    run(DrbdAction.RESUME_IO);
+    if (misconfigured) {
+      for (DrbdState.Volume volume : state.volumes()) {
+        tools.change(DrbdDriver.resumeIo(volume.minor()));
+      }
+    }
   }
 
   AgentResult allowTwoPrimaries(boolean allowed) throws InterruptedException {
@@ -271,13 +327,13 @@ final class Drbd {
     return result("drbdsetup down", tools.change(DrbdDriver.down(resource)));
   }
 
-  /** Demotes the resource. Uses {@code drbdsetup} if it is no longer in DRBD's configuration. */
+  /** Demotes the resource. Uses {@code drbdsetup} if DRBD's configuration is unusable. */
   AgentResult secondary(DrbdState state) throws InterruptedException {
     for (int minor : unlistedMinors) {
       tools.change(DrbdDriver.demote(Integer.toString(minor)));
     }
-    Answer configured = tools.change(DrbdAction.SECONDARY.on(resource));
-    if (!isUnconfigured(configured)) {
+    Answer configured = run(DrbdAction.SECONDARY);
+    if (!misconfigured) {
       return result(DrbdAction.SECONDARY.title(), configured);
     }
     if (tools.change(DrbdDriver.demote(resource)).written().isEmpty()) {
@@ -319,9 +375,16 @@ final class Drbd {
 
   /** Runs {@code drbdadm COMMAND RESOURCE} in a monitor, which a hanging disk must not fail. */
   AgentResult adminBriefly(DrbdAction command) throws InterruptedException {
-    return result(
-        command.title(),
-        tools.changeBy(tools.call().clock().now().plus(DUMP), command.on(resource)));
+    return result(command.title(), runBriefly(command));
+  }
+
+  private Answer runBriefly(DrbdAction command) throws InterruptedException {
+    return tools.changeBy(tools.call().clock().now().plus(DUMP), command.on(resource));
+  }
+
+  private static boolean reportsMissingAddress(Answer answer) {
+    return answer instanceof Answer.Exited exited
+        && DrbdDriver.reportsMissingAddress(exited.output());
   }
 
   /** DRBD's name of the resource. */

@@ -128,10 +128,10 @@ public final class DrbdAgent implements ResourceAgent {
             && (state.isInSync() || !settings.cluster().isUnmanaged(call.resource()));
     BackingDisks.DiskReport disk = disks.check(call, drbd, state, mayRepair);
     String resync = resyncs.words(drbd, state, call.clock().now());
-    new ReplicaAttributes(call, drbd, facts).publish(state, resync + disk.words());
+    DrbdPeers peers = DrbdPeers.forPromotion(settings.cluster(), facts, call, drbd, state);
+    new ReplicaAttributes(call, drbd).publish(state, peers, resync + disk.words());
     new TwoPrimaries(call, drbd).disallowIfUnused(state);
     writingAlone.see(call, drbd, facts, state);
-    DrbdPeers peers = DrbdPeers.of(facts, call, drbd.configuration(state));
     marks.update(state, peers);
     if (mayRepair) {
       // A metadata write to a hanging disk would block all DRBD commands on this node.
@@ -216,7 +216,7 @@ public final class DrbdAgent implements ResourceAgent {
               && expected(call, drbd, state)
               && call.clock().now().before(end);
       if (!wait || !call.pause(POLL)) {
-        new ReplicaAttributes(call, drbd, settings.cluster().facts()).publish(state, "");
+        new ReplicaAttributes(call, drbd).publish(state, peers(call, drbd, state), "");
         return state.isInSync() ? AgentResult.OK : new Ok(true, state.ailments());
       }
     }
@@ -307,7 +307,7 @@ public final class DrbdAgent implements ResourceAgent {
         rule = said instanceof Ok ? Optional.empty() : Optional.of(said.reason());
       }
       refusal = rule.orElse("drbdadm primary succeeded, but the role has not changed");
-      if (new TwoPrimaries(call, drbd).hasLostSource(state, peers)) {
+      if (drbd.isMisconfigured() || new TwoPrimaries(call, drbd).hasLostSource(state, peers)) {
         break;
       }
     }
@@ -374,6 +374,7 @@ public final class DrbdAgent implements ResourceAgent {
   }
 
   private DrbdPeers peers(AgentCall call, Drbd drbd, DrbdState state) throws InterruptedException {
-    return DrbdPeers.of(settings.cluster().facts(), call, drbd.configuration(state));
+    return DrbdPeers.forPromotion(
+        settings.cluster(), settings.cluster().facts(), call, drbd, state);
   }
 }

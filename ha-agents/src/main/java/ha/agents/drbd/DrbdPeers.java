@@ -23,14 +23,36 @@ import java.util.TreeSet;
  * @param nodes the state of each node, including this one; empty if unknown
  * @param present the nodes whose replica is up and may be written to
  * @param configuration the settings in {@code drbd.conf}; not read while replicas are in sync
+ * @param waitsForAddress the replica is StandAlone only because its address is missing
  */
 record DrbdPeers(
     SortedMap<NodeName, Standing> nodes,
     Set<NodeName> present,
     NodeName self,
-    DrbdConf configuration) {
+    DrbdConf configuration,
+    boolean waitsForAddress) {
   static DrbdPeers of(Facts facts, AgentCall call, DrbdConf configuration) {
-    return new DrbdPeers(facts.nodes(), facts.present(call.resource()), call.node(), configuration);
+    return new DrbdPeers(
+        facts.nodes(), facts.present(call.resource()), call.node(), configuration, false);
+  }
+
+  /** The view for deciding on a promotion, in which a missing address counts as a cut cable. */
+  static DrbdPeers forPromotion(
+      ClusterView cluster, Facts facts, AgentCall call, Drbd drbd, DrbdState state)
+      throws InterruptedException {
+    return new DrbdPeers(
+        facts.nodes(),
+        facts.present(call.resource()),
+        call.node(),
+        drbd.configuration(state),
+        !state.isPrimary()
+            && drbd.waitsForAddress(state)
+            && !cluster.hasSplitBrain(call.resource()));
+  }
+
+  /** True if the replica may be StandAlone because DRBD has refused the peer's data. */
+  boolean mayHaveDiverged(DrbdState state) {
+    return state.isGivenUp() && !waitsForAddress;
   }
 
   /**
@@ -53,7 +75,7 @@ record DrbdPeers(
    */
   SortedSet<NodeName> idle(DrbdState state) {
     SortedSet<NodeName> idle = new TreeSet<>();
-    if (!state.isGivenUp() && configuration.asksCluster()) {
+    if (!mayHaveDiverged(state) && configuration.asksCluster()) {
       missing(state)
           .forEach((node, standing) -> {
             if (standing == Standing.MEMBER && !present.contains(node)) {

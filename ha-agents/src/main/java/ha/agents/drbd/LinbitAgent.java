@@ -64,7 +64,7 @@ public record LinbitAgent(ResourceAgent agent, AgentSettings settings, Path syst
     Facts facts = settings.cluster().facts();
     switch (drbd.look()) {
       case Found.There(DrbdState state) -> {
-        new ReplicaAttributes(call, drbd, facts).publishState(state, "");
+        new ReplicaAttributes(call, drbd).publishState(state, "");
         marks.update(state, DrbdPeers.of(facts, call, drbd.configuration(state)));
       }
       case Found.Absent absent -> ReplicaAttributes.forgetState(call);

@@ -45,7 +45,7 @@ final class PromotionRule {
   }
 
   private static String wayOut(DrbdState state, DrbdPeers peers) {
-    if (state.isGivenUp()) {
+    if (peers.mayHaveDiverged(state)) {
       return "the connection is StandAlone (after a split brain or a manual disconnect); see hactl"
           + " drbd status";
     }

@@ -24,6 +24,7 @@ final class Reconnection {
 
   private final ClusterView cluster;
   private final Map<String, MonoTime> notBefore = new ConcurrentHashMap<>();
+  private final Map<String, String> lastReason = new ConcurrentHashMap<>();
 
   Reconnection(ClusterView cluster) {
     this.cluster = cluster;
@@ -38,7 +39,8 @@ final class Reconnection {
     }
     notBefore.put(state.resource(), now.plus(MIN_INTERVAL));
     AgentResult result = drbd.adminBriefly(DrbdAction.CONNECT);
-    if (!(result instanceof AgentResult.Ok)) {
+    String previous = lastReason.put(state.resource(), result.reason());
+    if (!(result instanceof AgentResult.Ok) && !result.reason().equals(previous)) {
       LOG.warn(
           "{} is not reconnected; the next monitor retries: {}", state.resource(), result.reason());
     }

@@ -1,18 +1,16 @@
 package ha.agents.drbd;
 
 import ha.agents.AgentCall;
-import ha.agents.ClusterView.Facts;
 import ha.host.drbd.DrbdState;
 import ha.model.ledger.ReplicaEvidence;
 import java.util.Optional;
 
 /** Publishes the promotion score of a replica, and its state in the attribute {@code drbd-NAME}. */
-record ReplicaAttributes(AgentCall call, Drbd drbd, Facts facts) {
+record ReplicaAttributes(AgentCall call, Drbd drbd) {
   private static final String STATE = "drbd-";
 
   /** {@code resync} is from {@link ResyncProgress#words}. */
-  void publish(DrbdState state, String resync) throws InterruptedException {
-    DrbdPeers peers = DrbdPeers.of(facts, call, drbd.configuration(state));
+  void publish(DrbdState state, DrbdPeers peers, String resync) throws InterruptedException {
     if (state.isPrimary() || state.isConnected() || peers.areKnown()) {
       call.attributes().promotionScore(call.resource(), ReplicaScore.of(state, peers));
     }

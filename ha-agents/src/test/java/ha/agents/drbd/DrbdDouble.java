@@ -22,6 +22,8 @@ import java.util.function.Consumer;
  */
 final class DrbdDouble implements Commands {
   private static final int FAILED = 11;
+  private static final String NO_ADDRESS =
+      "drbd.d/r0.res:4: in resource r0, on alice:\n\tIP fd00::1 not found on this host.\n";
 
   final List<String> asked = new CopyOnWriteArrayList<>();
   final List<Consumer<String>> followers = new CopyOnWriteArrayList<>();
@@ -30,6 +32,9 @@ final class DrbdDouble implements Commands {
   boolean configured;
   boolean inConfiguration = true;
   boolean asksCluster = true;
+  boolean hasAddress = true;
+  boolean hasSyntaxError;
+  boolean hasDisk = true;
   boolean crashed;
   boolean heldOpen;
   boolean dualAllowed;
@@ -107,7 +112,12 @@ final class DrbdDouble implements Commands {
         yield said(0, "");
       }
       case "drbdsetup" -> setup(words.subList(1, words.size()));
-      case "drbdadm" -> admin(words.get(1), words.get(2));
+      case "drbdadm" ->
+          words.contains("--dry-run")
+              ? said(0, template("/drbd/up-dry-run-84.txt"))
+              : admin(words.get(1), words.get(2), command.errorsToo());
+      case "drbdmeta" ->
+          hasDisk ? said(0, "") : said(20, "open(/dev/ha/r0) failed: No such file or directory\n");
       default -> new CommandOutcome.NotStarted("setsid: failed to execute " + words.getFirst());
     };
   }
@@ -137,17 +147,30 @@ final class DrbdDouble implements Commands {
         yield said(0, "");
       }
       case "secondary" -> secondary();
+      case "new-resource", "new-minor" -> said(0, "");
+      case "attach" -> up();
+      case "connect" -> {
+        cut(hasAddress ? "Connecting" : "StandAlone");
+        yield said(0, "");
+      }
+      case "resume-io" -> resume();
       default -> said(20, "invalid command\n");
     };
   }
 
-  private CommandOutcome admin(String command, String resource) {
+  private CommandOutcome admin(String command, String resource, boolean errorsToo) {
+    if (hasSyntaxError) {
+      return said(10, "drbd.d/r0.res:3: Parse error: ';' expected,\n\tbut got '}' (TK 125)\n");
+    }
+    if (!hasAddress && List.of("up", "adjust", "connect").contains(command)) {
+      return said(10, NO_ADDRESS);
+    }
     if (!inConfiguration || !resource.equals("r0")) {
       return said(1, "'" + resource + "' not defined in your config (for this host).\n");
     }
     return switch (command) {
       case "up", "adjust" -> up();
-      case "dump" -> said(0, dump());
+      case "dump" -> said(0, (hasAddress || !errorsToo ? "" : NO_ADDRESS) + dump());
       case "get-gi" ->
           said(
               0,
@@ -164,10 +187,7 @@ final class DrbdDouble implements Commands {
       }
       case "primary" -> primary();
       case "secondary" -> secondary();
-      case "resume-io" -> {
-        suspended = "no";
-        yield said(0, "");
-      }
+      case "resume-io" -> resume();
       default -> said(1, "Unknown command '" + command + "'\n");
     };
   }
@@ -176,6 +196,11 @@ final class DrbdDouble implements Commands {
   private String dump() {
     String dump = template("/drbd/dump.txt");
     return asksCluster ? dump : dump.replaceAll("handlers \\{[^}]*}", "");
+  }
+
+  private CommandOutcome resume() {
+    suspended = "no";
+    return said(0, "");
   }
 
   private CommandOutcome up() {

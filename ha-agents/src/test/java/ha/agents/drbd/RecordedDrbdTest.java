@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Parses recorded output of the DRBD tools from the whole life cycle of a volume. */
 class RecordedDrbdTest {
   private static final DrbdPeers NOBODY_KNOWN =
-      new DrbdPeers(new TreeMap<>(), Set.of(), new NodeName("alice"), DrbdConf.UNKNOWN);
+      new DrbdPeers(new TreeMap<>(), Set.of(), new NodeName("alice"), DrbdConf.UNKNOWN, false);
 
   @Test
   void everyStateIsReadAsItWas() throws IOException {

@@ -23,7 +23,8 @@ class SeveralDisksTest {
           new TreeMap<>(Map.of(ALICE, Standing.MEMBER, BOB, Standing.MEMBER)),
           Set.of(ALICE, BOB),
           ALICE,
-          DrbdConf.UNKNOWN);
+          DrbdConf.UNKNOWN,
+          false);
 
   /** Disk 1 is always in sync. */
   private static String events(String peerRole, String disk, String peerDisk) {

@@ -33,7 +33,7 @@ class ThirdPeerTest {
   }
 
   private DrbdPeers peers(DrbdConf configuration) {
-    return new DrbdPeers(new TreeMap<>(nodes), Set.of(ALICE, BOB), ALICE, configuration);
+    return new DrbdPeers(new TreeMap<>(nodes), Set.of(ALICE, BOB), ALICE, configuration, false);
   }
 
   private static String peer(int id, String name, boolean there, boolean client) {

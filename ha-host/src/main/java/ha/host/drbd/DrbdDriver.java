@@ -5,11 +5,13 @@ import static ha.host.ToolText.concat;
 import ha.host.ToolQuery;
 import ha.host.ToolText;
 import ha.host.drbd.DrbdOptions.DrbdEndpoints;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The commands of DRBD's tools, apart from those in {@link DrbdAction}. */
@@ -20,6 +22,13 @@ public final class DrbdDriver {
   /** Selects all resources. */
   public static final String ALL = "all";
 
+  /** drbdadm's exit code for an invalid configuration. drbdsetup uses it for other errors. */
+  private static final int INVALID_CONFIGURATION = 10;
+
+  private static final String DRY_RUN = "--dry-run";
+  private static final Pattern PRINTED_COMMAND =
+      Pattern.compile("(?:\\S*/)?(drbdsetup|drbdmeta)(?:-84)? (.*)");
+  private static final Pattern ESCAPED_WORD = Pattern.compile("((?:\\\\.|[^\\s\\\\])++)");
   private static final Pattern UUID = Pattern.compile("(\\p{XDigit}{16})");
 
   /** The states of an established connection. DRBD 8.4 has more of them than DRBD 9. */
@@ -57,9 +66,36 @@ public final class DrbdDriver {
     return new ToolQuery<>(admin("dump", resource, "--verbose"), DrbdDump::new);
   }
 
-  /** Some versions fail if there is no resource; see {@link #reportsNoResources}. */
+  /**
+   * Some versions fail if there is no resource; see {@link #reportsNoResources}. Without {@code
+   * --dry-run}, the command fails if the host lacks the address of any resource.
+   */
   public static ToolQuery<DrbdDump> dumpAll() {
-    return new ToolQuery<>(admin("dump", ALL), DrbdDump::new);
+    return new ToolQuery<>(admin("dump", ALL, DRY_RUN), DrbdDump::new);
+  }
+
+  /** Fails unless drbdadm accepts all its files, and finds these resources for this host. */
+  public static List<String> checkConfiguration(Collection<String> resources) {
+    return concat(admin("dump"), List.copyOf(resources));
+  }
+
+  /** The commands that an action would run. Unlike the action, they need no local address. */
+  public static ToolQuery<List<List<String>>> commandsOf(DrbdAction action, String resource) {
+    return ToolQuery.lines(concat(action.on(resource), DRY_RUN))
+        .map(lines -> lines.stream().map(DrbdDriver::printedCommand).toList());
+  }
+
+  /** drbdsetup-84 is not in the search path, but drbdsetup passes its arguments on. */
+  private static List<String> printedCommand(String line) {
+    Matcher command = PRINTED_COMMAND.matcher(line);
+    if (!command.matches()) {
+      throw new IllegalArgumentException("expected a command of drbdsetup or drbdmeta");
+    }
+    return concat(
+        List.of(command.group(1)),
+        ToolText.found(ESCAPED_WORD, command.group(2))
+            .map(word -> word.replaceAll("\\\\(.)", "$1"))
+            .toList());
   }
 
   public static ToolQuery<DrbdOptions> options(String resource) {
@@ -115,6 +151,22 @@ public final class DrbdDriver {
     return reportsUnknownResource(errors) || errors.contains("Can not open");
   }
 
+  /** True if drbdadm has run no command, because of its files or the host's name or address. */
+  public static boolean reportsUnusableConfiguration(int exitCode, String errors) {
+    return reportsNoConfiguration(errors)
+        || reportsNoResources(errors)
+        || (exitCode == INVALID_CONFIGURATION && !errors.contains("terminated with exit code"));
+  }
+
+  public static boolean reportsMissingAddress(String errors) {
+    return errors.contains("not found on this host");
+  }
+
+  /** A syntax error quotes the unexpected word, which can be part of a shared secret. */
+  public static String withoutQuotedInput(String errors) {
+    return errors.replaceAll(",?\\s*but got .*", "");
+  }
+
   /** Sets the size, and resynchronizes nothing. */
   public static List<String> resizeTo(String target, boolean withoutPeer, long kib) {
     return resize(target, withoutPeer, List.of("--size=" + kib + "K"));
@@ -145,6 +197,10 @@ public final class DrbdDriver {
   /** DRBD 9 takes a resource, and DRBD 8.4 a minor. */
   public static List<String> demote(String resourceOrMinor) {
     return setup("secondary", resourceOrMinor);
+  }
+
+  public static List<String> resumeIo(int minor) {
+    return setup("resume-io", "" + minor);
   }
 
   public static List<String> disconnect(DrbdEndpoints link) {

@@ -14,6 +14,7 @@ import ha.agents.Operation;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.drbd.DrbdAgent;
+import ha.host.drbd.DrbdDriver;
 import ha.jobs.TestLeader;
 import ha.model.Formats;
 import ha.model.MonoTime;
@@ -269,6 +270,28 @@ final class RealDiskFaultsTest {
     assertThat(bob.must("dd if=/dev/ha/web bs=4k skip=1 count=1 iflag=direct")).startsWith("third");
   }
 
+  @Test
+  @Order(10)
+  void startsWithoutItsAddressAndConnectsWhenThatReturns() throws Exception {
+    String address = alice.address() + "/24 dev eth1";
+    alice.must("drbdadm down web; ip address del " + address);
+    alice.must("sed -i 's/ping-int 3/ping-int 7/; s/c-plan-ahead 5/c-plan-ahead 9/' " + FILE);
+    assertThat(agent.start(call(Operation.START))).isInstanceOf(AgentResult.Ok.class);
+    assertThat(alice.must("drbdsetup show web")).containsPattern("c-plan-ahead\\s+9;");
+    assertThat(new StorageTools(alice).query(DrbdDriver.dumpAll()).resources()).contains("web");
+
+    awaitState("100: cs:StandAlone");
+    alice.must("drbdadm primary web");
+    startWrite(1, "alone");
+    assertThat(requestSucceeded()).isTrue();
+
+    alice.must("ip address add " + address);
+    monitor(10);
+    awaitState("100: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate");
+    assertThat(alice.must("drbdsetup show web")).containsPattern("ping-int\\s+7;");
+    assertThat(bob.must("dd if=/dev/ha/web bs=4k skip=1 count=1 iflag=direct")).startsWith("alone");
+  }
+
   private static String create(ManagedVolume volume) {
     return "lvm lvcreate -n %1$s -L 16M --addtag ha.volume=%2$s ha; drbdmeta --force %3$d v08 /dev/ha/%1$s internal create-md"
         .formatted(volume.name(), volume.id(), volume.minor());
@@ -327,29 +350,31 @@ final class RealDiskFaultsTest {
   /** Advances the clock and monitors alice, which must never fail. Returns the reported problem. */
   private String monitor(int secondsLater) throws InterruptedException {
     now = now.plus(Duration.ofSeconds(secondsLater));
-    Duration timeout = Duration.ofMinutes(1);
-    AgentResult result =
-        agent.monitor(
-            new AgentCall(
-                WEB.name(),
-                AgentRef.builtIn("drbd"),
-                Operation.MONITOR,
-                Duration.ofSeconds(10),
-                new TreeMap<>(Map.of("resource", "web")),
-                new TreeMap<>(),
-                timeout,
-                now.plus(timeout),
-                new Term(1),
-                ALICE,
-                Optional.empty(),
-                Optional.empty(),
-                HostedDrbdAgent.attributes(leader, ALICE),
-                (Command command, MonoTime _) ->
-                    toolsHang
-                        ? new CommandOutcome.Expired("", List.of(), List.of())
-                        : alice.run(command, timeout),
-                () -> now));
+    AgentResult result = agent.monitor(call(Operation.MONITOR));
     assertThat(result).isInstanceOf(AgentResult.Promoted.class);
     return result.reason();
+  }
+
+  private AgentCall call(Operation operation) {
+    Duration timeout = Duration.ofMinutes(1);
+    return new AgentCall(
+        WEB.name(),
+        AgentRef.builtIn("drbd"),
+        operation,
+        Duration.ofSeconds(operation == Operation.MONITOR ? 10 : 0),
+        new TreeMap<>(Map.of("resource", "web")),
+        new TreeMap<>(),
+        timeout,
+        now.plus(timeout),
+        new Term(1),
+        ALICE,
+        Optional.empty(),
+        Optional.empty(),
+        HostedDrbdAgent.attributes(leader, ALICE),
+        (Command command, MonoTime _) ->
+            toolsHang
+                ? new CommandOutcome.Expired("", List.of(), List.of())
+                : alice.run(command, timeout),
+        () -> now);
   }
 }
