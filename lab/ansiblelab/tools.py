@@ -62,7 +62,7 @@ def lvm(words: list[str], state: State) -> None:
 
 
 def drbdadm(words: list[str], state: State) -> None:
-    command, name = [word for word in words if not word.startswith("-")]
+    command, name, *_ = [word for word in words if not word.startswith("-")]
     files = Path("/etc/drbd.d").glob("*.res" if name == "all" else name + ".res")
     text = "".join(file.read_text() for file in files)
     if command == "dump":

@@ -14,6 +14,8 @@ import ha.api.Replica;
 import ha.api.ReplicaProblems;
 import ha.api.ResourceStatus;
 import ha.api.metrics.Metrics;
+import ha.core.api.status.DrbdadmFails;
+import ha.core.api.whatif.FailoverCheck;
 import ha.core.controller.event.ControllerEvent;
 import ha.core.controller.event.CoreEffect;
 import ha.core.controller.event.CoreEvent;
@@ -23,6 +25,7 @@ import ha.model.json.Json;
 import ha.model.ledger.OutdatedCause;
 import ha.model.ledger.ReplicaEvidence;
 import ha.model.outage.Outage;
+import ha.model.volume.DrbdToolFault;
 import ha.policy.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,6 +113,29 @@ final class ReplicaViewsTest {
   private void loseBob() {
     bus.silent.add(BOB);
     pass(4);
+  }
+
+  @Test
+  void aFailingDrbdadmOnTheSpareNodeIsARisk() {
+    startOn(BOB);
+    bus.step(ALICE, new CoreEvent.AttributeSet("promotion-web-disk", Optional.of("10000")));
+    pass(2);
+    assertThat(failover()).doesNotContain("at risk");
+
+    String attribute = DrbdToolFault.attribute(new ResourceId("web-disk"));
+    bus.step(ALICE, new CoreEvent.AttributeSet(attribute, Optional.of("Parse error")));
+    pass(2);
+    assertThat(failover())
+        .isEqualTo(
+            "failover is at risk: if bob fails, web-disk would stay down: alice cannot promote it:"
+                + " Parse error");
+    assertThat(ask(Endpoints.STATUS).problems()).anyMatch(one -> one.is(DrbdadmFails.class));
+  }
+
+  private String failover() {
+    return FailoverCheck.now(bus.core(bus.leader()).apiView(), Scheduler::decide)
+        .orElseThrow()
+        .summary();
   }
 
   @Test

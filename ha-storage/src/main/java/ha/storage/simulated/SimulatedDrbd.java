@@ -131,7 +131,11 @@ public final class SimulatedDrbd implements SimulatedTool {
         return events(call);
       }
       case "drbdadm dump" -> {
-        return configuration(call.operands().getLast());
+        StringBuilder dump = new StringBuilder();
+        for (String name : call.operands().subList(1, call.operands().size())) {
+          dump.append(configuration(name));
+        }
+        return dump.toString();
       }
       case "drbdadm get-gi" -> {
         return generations(call);

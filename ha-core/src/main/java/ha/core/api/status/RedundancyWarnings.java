@@ -69,6 +69,7 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
               found.add(
                   StatusProblem.of(
                       Severity.WARNING, node, new DeviceProblems.FenceDiskUnreadable(node))));
+      found.addAll(DrbdadmFails.in(situation));
       found.addAll(unsuitableNodes());
       found.addAll(DuplicateHostUuid.in(situation));
     }

@@ -31,6 +31,7 @@ import ha.model.plan.Reason;
 import ha.model.snapshot.Snapshot;
 import ha.model.vm.HostReport;
 import ha.model.vm.VmOperation;
+import ha.model.volume.DrbdToolFault;
 import ha.policy.whatif.LookAhead;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,6 +58,7 @@ public final class FailoverCheck {
   private final Decider decider;
   private final Plan withoutLoss;
   private final ForbiddenNodes forbidden;
+  private final List<DrbdToolFault> toolFaults;
   private final IndexedDefinitions indexed;
   private final ClusterUplinks uplinks;
 
@@ -67,6 +69,10 @@ public final class FailoverCheck {
     this.decider = decider.withoutWitnesses();
     this.withoutLoss = inputs.decide(this.decider);
     this.forbidden = new ForbiddenNodes(definitions, withoutLoss);
+    this.toolFaults =
+        view.reports().keySet().stream()
+            .flatMap(node -> DrbdToolFault.on(node, view.record().attributes()).stream())
+            .toList();
     this.indexed = new IndexedDefinitions(definitions);
     this.uplinks = ClusterUplinks.of(view.record());
   }
@@ -184,7 +190,7 @@ public final class FailoverCheck {
               ? Optional.of(cause(fate, loss))
               : lostRoles.contains(fate.name())
                   ? Optional.of(loss.recovers() ? noReplica(fate.name()) : fate.why())
-                  : missingUplink(fate, node);
+                  : failingPromotion(fate.name(), loss).or(() -> missingUplink(fate, node));
       if (cause.isPresent() && running.contains(fate.name())) {
         if (isExpendable(fate.name(), node)) {
           expendable.add(fate.name());
@@ -226,6 +232,18 @@ public final class FailoverCheck {
         .map(Reason::text)
         .findFirst()
         .orElse(fate.why());
+  }
+
+  /** The scheduler ignores these reports, so that a wrong one cannot prevent a failover. */
+  private Optional<String> failingPromotion(ResourceId resource, WhatIfHandler loss) {
+    return toolFaults.stream()
+        .filter(fault -> fault.resource().equals(resource.value()))
+        .filter(fault ->
+            placed(loss.plan(), Role.PROMOTED::equals, fault.node()::equals).contains(resource)
+                && !placed(withoutLoss, Role.PROMOTED::equals, fault.node()::equals)
+                    .contains(resource))
+        .findFirst()
+        .map(fault -> fault.node() + " cannot promote it: " + fault.cause());
   }
 
   /** A VM that restarts without its network is still down for its users. */

@@ -12,6 +12,7 @@ import ha.host.schedule.DaemonTasks;
 import ha.jobs.JobLocks;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.storage.host.DrbdToolCheck;
 import ha.storage.host.StorageHost;
 import ha.storage.host.VolumeReconciler;
 import ha.storage.plan.VolumeJobs;
@@ -28,6 +29,7 @@ record HostRepairs(
   private static final int MAX_LENGTH = 400;
 
   void schedule(StorageHost host, DaemonTasks tasks) {
+    DrbdToolCheck.schedule(self, host, tasks, monitor::setAttribute);
     new VolumeReconciler(
             self,
             host,
