@@ -265,11 +265,25 @@ public record LibvirtDriver(String uri) implements HypervisorDriver {
   // ---- the guest agent
 
   public List<String> pingAgent(String domain, Duration timeout) {
+    return askAgent(domain, timeout, "guest-ping");
+  }
+
+  public ToolQuery<Boolean> isThawed(String domain, Duration timeout) {
+    return ToolQuery.text(askAgent(domain, timeout, "guest-fsfreeze-status"))
+        .map(answer -> answer.contains("\"thawed\""));
+  }
+
+  /** An agent refuses this command, like most others, while the guest is frozen. */
+  public List<String> guestTime(String domain, Duration timeout) {
+    return askAgent(domain, timeout, "guest-get-time");
+  }
+
+  private List<String> askAgent(String domain, Duration timeout, String command) {
     return virsh(
         "qemu-agent-command",
         "--timeout=" + timeout.toSeconds(),
         domain,
-        "{\"execute\":\"guest-ping\"}");
+        "{\"execute\":\"" + command + "\"}");
   }
 
   /** False while the guest boots, and after its agent was stopped. */

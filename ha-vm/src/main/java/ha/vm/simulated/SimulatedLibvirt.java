@@ -107,10 +107,7 @@ public final class SimulatedLibvirt implements SimulatedTool {
     }
     if (call.has("domfsfreeze")) {
       if (domain.frozen) {
-        throw agentError(
-            call,
-            "internal error: unable to execute QEMU agent command 'guest-fsfreeze-freeze':"
-                + " Command guest-fsfreeze-freeze has been disabled: the agent is in frozen state");
+        throw agentError(call, refusalWhileFrozen("guest-fsfreeze-freeze"));
       }
       domain.frozen = true;
       return unlessQuiet(call, "Froze 2 filesystem(s)\n");
@@ -120,8 +117,20 @@ public final class SimulatedLibvirt implements SimulatedTool {
       return unlessQuiet(call, "Thawed " + thawed + " filesystem(s)\n");
     } else if (call.has("{\"execute\":\"guest-ping\"}")) {
       return "{\"return\":{}}\n";
+    } else if (call.has("{\"execute\":\"guest-fsfreeze-status\"}")) {
+      return "{\"return\":\"" + (domain.frozen ? "frozen" : "thawed") + "\"}\n";
+    } else if (call.has("{\"execute\":\"guest-get-time\"}")) {
+      if (domain.frozen) {
+        throw error(refusalWhileFrozen("guest-get-time"));
+      }
+      return "{\"return\":1798761600000000000}\n";
     }
     throw call.unknown();
+  }
+
+  private static String refusalWhileFrozen(String command) {
+    return "internal error: unable to execute QEMU agent command '%1$s': Command %1$s has been disabled: the agent is in frozen state"
+        .formatted(command);
   }
 
   private static ToolFailure agentError(ToolCall call, String cause) {

@@ -16,6 +16,7 @@ import java.util.Optional;
  */
 record GuestControl(StorageTools tools, boolean xen) {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration AGENT_TIMEOUT = Duration.ofSeconds(5);
 
   Optional<ListedGuest> find(String name) throws IOException, InterruptedException {
     return tools.query(TIMEOUT, driver().find(name));
@@ -23,11 +24,22 @@ record GuestControl(StorageTools tools, boolean xen) {
 
   /** Xen has no agent that could freeze a guest. */
   boolean hasAgent(int id) throws InterruptedException {
-    if (xen) {
-      return false;
-    }
+    return !xen && succeeds(LibvirtDriver.SYSTEM.pingAgent("" + id, AGENT_TIMEOUT));
+  }
+
+  /** False if that is unknown. */
+  boolean isThawed(int id) throws InterruptedException {
     try {
-      tools.run(TIMEOUT, LibvirtDriver.SYSTEM.pingAgent("" + id, Duration.ofSeconds(5)));
+      return tools.query(TIMEOUT, LibvirtDriver.SYSTEM.isThawed("" + id, AGENT_TIMEOUT));
+    } catch (IOException e) {
+      // An agent that cannot freeze has no status either, as on Windows without its VSS provider.
+      return succeeds(LibvirtDriver.SYSTEM.guestTime("" + id, AGENT_TIMEOUT));
+    }
+  }
+
+  private boolean succeeds(List<String> command) throws InterruptedException {
+    try {
+      tools.run(TIMEOUT, command);
       return true;
     } catch (IOException e) {
       return false;

@@ -221,7 +221,7 @@ record GuestHold(StorageHost host, ResourceId volume, MonoClock clock) {
       ThawResult result = ThawResult.NOT_FROZEN;
       if (note.frozen() && guest.isPresent()) {
         write(note.released(false));
-        result = thaw(note);
+        result = thaw(control, note.domain());
       }
       if (result != ThawResult.FAILED || isOver(note, THAW_RETRIES)) {
         host.delete(path());
@@ -232,11 +232,12 @@ record GuestHold(StorageHost host, ResourceId volume, MonoClock clock) {
     }
   }
 
-  private ThawResult thaw(HoldNote note) throws InterruptedException {
+  private static ThawResult thaw(GuestControl control, int domain) throws InterruptedException {
     try {
-      return control(note.xen()).thaw(note.domain()) ? ThawResult.THAWED : ThawResult.NOT_FROZEN;
+      return control.thaw(domain) ? ThawResult.THAWED : ThawResult.NOT_FROZEN;
     } catch (IOException e) {
-      return ThawResult.FAILED;
+      // Windows ends a freeze after 10 s, and its agent reports that as an error of the thaw.
+      return control.isThawed(domain) ? ThawResult.NOT_FROZEN : ThawResult.FAILED;
     }
   }
 

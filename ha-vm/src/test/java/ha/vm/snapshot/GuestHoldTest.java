@@ -160,6 +160,32 @@ final class GuestHoldTest {
   }
 
   @Test
+  void aWindowsGuestThatHasEndedTheFreezeIsCrashConsistent() throws Exception {
+    host.intercept((call, command) -> {
+      CommandOutcome outcome = command.run();
+      return call.has("domfsthaw")
+          ? agentError("couldn't hold writes: fsfreeze is limited up to 10 seconds")
+          : outcome;
+    });
+    SnapshotConsistency held = hold.hold("a", vm(Map.of()), false).orElseThrow();
+
+    assertThat(hold.finish("a", held).consistency())
+        .isEqualTo(SnapshotConsistency.CRASH_CONSISTENT);
+    assertReleased();
+  }
+
+  @Test
+  void anAgentWithoutTheFreezeCommandsNeedsNoThaw() throws Exception {
+    host.intercept((call, command) ->
+        call.verb().startsWith("domfs") || call.last().contains("fsfreeze")
+            ? agentError("this feature or command is not currently supported")
+            : command.run());
+    hold.finish("a", hold.hold("a", vm(Map.of()), false).orElseThrow());
+
+    assertReleased();
+  }
+
+  @Test
   void doesNotFreezeWithoutAnAgentOrIfTheVmForbidsIt() throws Exception {
     hold.finish("a", hold.hold("a", vm(Map.of("freeze", "false")), false).orElseThrow());
     assertThat(actions).isEmpty();
@@ -191,6 +217,11 @@ final class GuestHoldTest {
     keeper.recover();
     assertThat(guest.paused).isTrue();
     assertThat(host.files.contents).isEmpty();
+  }
+
+  private static CommandOutcome agentError(String cause) {
+    return new CommandOutcome.Exited(
+        1, "error: internal error: unable to execute QEMU agent command: " + cause, Duration.ZERO);
   }
 
   private void assertReleased() {
