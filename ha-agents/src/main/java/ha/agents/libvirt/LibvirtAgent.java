@@ -31,7 +31,10 @@ import ha.host.libvirt.DomainState.Phase;
 import ha.host.libvirt.LibvirtDriver;
 import ha.host.libvirt.LibvirtMigration.MigrationMark;
 import ha.host.view.HostView;
+import ha.model.NodeName;
 import ha.model.event.GuestEvents.GuestPoweredOff;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.FrozenGuest;
 import ha.model.system.PrivateFiles;
 import ha.model.system.TextFile;
 import ha.model.xml.InvalidXmlException;
@@ -236,6 +239,7 @@ public final class LibvirtAgent implements ResourceAgent {
       return AgentResult.failed("cannot write the domain's state files: " + e.getMessage());
     }
     changes.starting(call, xml);
+    withdrawFreezeReports(call);
     Virsh virsh = Virsh.local(call);
     Answer answer = virsh.runUntil(call.deadline(), virsh.driver().create(file));
     return AgentResult.inOrder(
@@ -247,6 +251,17 @@ public final class LibvirtAgent implements ResourceAgent {
           firmware.keepFlushed(call, domain, xml);
           return awaitBoot(call, domain.uuid().orElseThrow());
         });
+  }
+
+  /** A guest that boots is not frozen, even if its agent never answers again. */
+  private void withdrawFreezeReports(AgentCall call) {
+    ClusterRecord record = cluster.record();
+    for (NodeName node : record.attributes().keySet()) {
+      FrozenGuest guest = new FrozenGuest(call.resource(), node);
+      if (guest.isRecorded(record)) {
+        call.attributes().order(node, guest.attribute(), Optional.empty(), /* lasting= */ true);
+      }
+    }
   }
 
   private AgentResult awaitBoot(AgentCall call, String uuid) throws InterruptedException {

@@ -158,7 +158,7 @@ public final class Daemon implements AutoCloseable {
     LinksConfig links = linksConfig(definitions, keys.ring());
     SecretCalls secrets = new SecretCalls(config.node(), keys, fences, loop::call);
     alerts = new AlertAdapter(config, definitions, failover, loop);
-    jobs = new JobAdapter(config, tasks, agents.hostView(), host, loop::call);
+    jobs = new JobAdapter(config, tasks, agents.hostView(), host, agents.attributes(), loop::call);
     hardware = new HardwareAdapter(config.node(), fences, loop, tasks);
     listeners = new Listeners(config, definitions, loop::call);
     List<Object> handlers = new ArrayList<>(List.of(secrets, nodeKeys.keys(), alerts, listeners));

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,9 +33,6 @@ record GuestHold(StorageHost host, ResourceId volume, MonoClock clock) {
 
   private static final Logger LOG = LoggerFactory.getLogger(GuestHold.class);
   private static final String SUFFIX = ".guest";
-
-  /** An agent that has not accepted the request in this time has died, or cannot freeze at all. */
-  private static final Duration THAW_RETRIES = Duration.ofHours(1);
 
   /** A job's step and the deadline can release a guest at the same time. */
   private static final Map<ResourceId, ReentrantLock> LOCKS = new ConcurrentHashMap<>();
@@ -167,7 +165,7 @@ record GuestHold(StorageHost host, ResourceId volume, MonoClock clock) {
     ReentrantLock lock = lock();
     try {
       Optional<HoldNote> note =
-          read().filter(held -> held.snapshot().equals(snapshot) && !isOver(held, LIMIT));
+          read().filter(held -> held.snapshot().equals(snapshot) && !isOverdue(held));
       ThawResult result = release();
       if (note.isEmpty()) {
         throw new IOException(
@@ -194,7 +192,7 @@ record GuestHold(StorageHost host, ResourceId volume, MonoClock clock) {
   void releaseIfDue() throws IOException, InterruptedException {
     ReentrantLock lock = lock();
     try {
-      if (read().filter(note -> note.snapshot().isEmpty() || isOver(note, LIMIT)).isPresent()
+      if (read().filter(note -> note.snapshot().isEmpty() || isOverdue(note)).isPresent()
           && release() == ThawResult.FAILED) {
         throw new IOException("its guest agent does not thaw the file systems");
       }
@@ -223,10 +221,42 @@ record GuestHold(StorageHost host, ResourceId volume, MonoClock clock) {
         write(note.released(false));
         result = thaw(control, note.domain());
       }
-      if (result != ThawResult.FAILED || isOver(note, THAW_RETRIES)) {
+      if (result != ThawResult.FAILED) {
         host.delete(path());
       }
       return result;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Reports a failed thaw. The recorded report replaces the note, because it follows a migration.
+   *
+   * @param report gets the VM, and returns true if the cluster state already has the report
+   */
+  void reportFailedThaw(Predicate<ResourceId> report) throws IOException, InterruptedException {
+    ReentrantLock lock = lock();
+    try {
+      HoldNote note = read().filter(one -> one.snapshot().isEmpty() && one.frozen()).orElse(null);
+      if (note != null && report.test(new ResourceId(note.vm())) && !note.paused()) {
+        host.delete(path());
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Retries a reported thaw, except during a new snapshot. True if the guest is thawed now. */
+  boolean thawReported(ResourceId vm) throws IOException, InterruptedException {
+    ReentrantLock lock = lock();
+    try {
+      if (read().isPresent()) {
+        return false;
+      }
+      GuestControl control = control(/* xen= */ false);
+      Optional<ListedGuest> guest = control.find(vm.value()).filter(ListedGuest::running);
+      return guest.isPresent() && thaw(control, guest.get().id()) != ThawResult.FAILED;
     } finally {
       lock.unlock();
     }
@@ -241,8 +271,8 @@ record GuestHold(StorageHost host, ResourceId volume, MonoClock clock) {
     }
   }
 
-  private boolean isOver(HoldNote note, Duration limit) {
-    return age(note).compareTo(limit) >= 0;
+  private boolean isOverdue(HoldNote note) {
+    return age(note).compareTo(LIMIT) >= 0;
   }
 
   private Duration age(HoldNote note) {

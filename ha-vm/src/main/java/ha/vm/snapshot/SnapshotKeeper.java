@@ -5,6 +5,7 @@ import ha.api.job.VolumeRequest.ReportLostSnapshot;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.SnapshotSpec;
 import ha.model.volume.VolumeSnapshot;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -81,6 +83,24 @@ public final class SnapshotKeeper {
       attempt("thaw the guest on " + volume, new GuestHold(host, volume, clock)::releaseIfDue);
     }
     return !GuestHold.volumes(host).isEmpty();
+  }
+
+  void reportFailedThaws(Predicate<ResourceId> report) throws IOException, InterruptedException {
+    for (ResourceId volume : GuestHold.volumes(host)) {
+      attempt(
+          "report the guest on " + volume,
+          () -> new GuestHold(host, volume, clock).reportFailedThaw(report));
+    }
+  }
+
+  void thawReported(VmRecord vm, Runnable thawed) throws InterruptedException {
+    attempt(
+        "thaw " + vm.name(),
+        () -> {
+          if (new GuestHold(host, vm.volume(), clock).thawReported(vm.name())) {
+            thawed.run();
+          }
+        });
   }
 
   /**

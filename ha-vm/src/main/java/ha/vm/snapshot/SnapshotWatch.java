@@ -1,5 +1,6 @@
 package ha.vm.snapshot;
 
+import ha.agents.AttributeSink;
 import ha.api.job.VolumeRequest.ReportLostSnapshot;
 import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.DaemonTasks;
@@ -7,9 +8,13 @@ import ha.host.schedule.PeriodicTask;
 import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.FrozenGuest;
+import ha.model.vm.VmRecord;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -23,10 +28,12 @@ public final class SnapshotWatch {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final Duration FAILURE_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration THAW_INTERVAL = Duration.ofSeconds(15);
 
   private final NodeName self;
   private final SnapshotKeeper keeper;
   private final DaemonTasks tasks;
+  private final AttributeSink attributes;
 
   // A hanging LVM command must not delay a thaw, so each has its own task.
   private final RepeatedCheck guests;
@@ -36,15 +43,26 @@ public final class SnapshotWatch {
   private volatile Set<String> wanted = Set.of();
 
   public SnapshotWatch(
-      NodeName self, SnapshotKeeper keeper, DaemonTasks tasks, Consumer<ReportLostSnapshot> lost) {
+      NodeName self,
+      SnapshotKeeper keeper,
+      DaemonTasks tasks,
+      AttributeSink attributes,
+      Consumer<ReportLostSnapshot> lost) {
     this.self = self;
     this.keeper = keeper;
     this.tasks = tasks;
+    this.attributes = attributes;
     guests = new RepeatedCheck("snapshot-guests", () -> checkGuests() || jobActive);
     snapshots =
         new RepeatedCheck(
             "snapshots", () -> keeper.check(this::trusted, lost) || !wanted.isEmpty());
     tasks.onChange(this::changed);
+    tasks.repeatWhile(
+        "frozen-guests",
+        THAW_INTERVAL,
+        Urgency.URGENT,
+        state -> !frozenHere(state).isEmpty(),
+        this::thawReported);
   }
 
   /** True if the node may act, and its cluster state lists every snapshot that it must keep. */
@@ -89,7 +107,42 @@ public final class SnapshotWatch {
     if (!recovered.getAndSet(true)) {
       keeper.recover();
     }
+    keeper.reportFailedThaws(this::report);
     return keeper.releaseOverdueGuests();
+  }
+
+  /** A request can be lost, so it is repeated until this returns true. */
+  private boolean report(ResourceId vm) {
+    FrozenGuest guest = new FrozenGuest(vm, self);
+    if (tasks
+        .current()
+        .filter(state -> state.recent() && guest.isRecorded(state.record()))
+        .isPresent()) {
+      return true;
+    }
+    setAttribute(guest, Optional.of("true"));
+    return false;
+  }
+
+  private void setAttribute(FrozenGuest guest, Optional<String> value) {
+    if (tasks.latest().recent()) {
+      attributes.order(guest.reporter(), guest.attribute(), value, /* lasting= */ true);
+    }
+  }
+
+  private List<FrozenGuest> frozenHere(CoreSnapshot state) {
+    return FrozenGuest.running(state.definitions().orElseThrow(), state.record()).stream()
+        .filter(guest -> state.record().outages().nodes(guest.vm()).contains(self))
+        .toList();
+  }
+
+  private void thawReported(CoreSnapshot state) throws InterruptedException {
+    for (FrozenGuest guest : frozenHere(state)) {
+      Optional<VmRecord> vm = state.record().vm(guest.vm());
+      if (vm.isPresent()) {
+        keeper.thawReported(vm.get(), () -> setAttribute(guest, Optional.empty()));
+      }
+    }
   }
 
   /** Runs on request, and then again for as long as it returns true or fails. */

@@ -230,7 +230,7 @@ final class GuestHoldTest {
     assertThat(host.files.contents).isEmpty();
   }
 
-  private static VmRecord vm(Map<String, String> values) {
+  static VmRecord vm(Map<String, String> values) {
     return new VmRecord(
         new ResourceId("web"),
         "5d1c7a40-0000-4000-8000-0000000000aa",

@@ -2,6 +2,7 @@ package ha.vm.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.agents.AttributeSink;
 import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.VirtualTasks;
 import ha.model.NodeName;
@@ -59,7 +60,7 @@ class SnapshotWatchTest {
 
   SnapshotWatchTest() {
     SnapshotKeeper keeper = new SnapshotKeeper(host, ALICE, daemon.tasks::now);
-    var _ = new SnapshotWatch(ALICE, keeper, daemon.tasks, _ -> {});
+    var _ = new SnapshotWatch(ALICE, keeper, daemon.tasks, AttributeSink.NONE, _ -> {});
   }
 
   @Test

@@ -10,6 +10,7 @@ import ha.model.event.GuestEvents.VmForcedOff;
 import ha.model.event.ResourceEvents;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.DiskOverlay;
+import ha.model.ledger.FrozenGuest;
 import ha.model.ledger.HistoryEvent;
 import ha.model.ledger.LedgerEntry;
 import ha.model.message.Fix;
@@ -23,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reports forced stops and unmerged overlays of VMs. */
+/** Reports forced stops, failed thaws and unmerged overlays of VMs. */
 public final class GuestProblems {
   private static final Duration FORCED_STOP_SHOWN = Duration.ofHours(24);
 
@@ -59,6 +60,33 @@ public final class GuestProblems {
     }
   }
 
+  /** See {@link FrozenGuest}. */
+  public record GuestNotThawed(ResourceId vm) implements ProblemKind {
+    @Override
+    public String text() {
+      return vm
+          + " may be unable to write: its file systems were frozen for a snapshot or a backup, and"
+          + " its guest agent has not confirmed the thaw";
+    }
+
+    @Override
+    public String next() {
+      return "the cluster retries the thaw, and does not restart the VM";
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.hactl("restart", vm).after("if the guest hangs, run"),
+          Fix.hactl("vm", "set", vm, "freeze=false").after("to prevent further freezes, run"));
+    }
+  }
+
   static List<StatusProblem> of(Definitions definitions, ClusterRecord record, Instant now) {
     List<ResourceId> vms =
         definitions.primitives().stream()
@@ -78,6 +106,14 @@ public final class GuestProblems {
                     vm, one.node(), one.uuid(), one.disk(), one.overlay(), running)));
       }
     }
+    // The problem names no node, so that a migration does not resolve its alert.
+    FrozenGuest.running(definitions, record).stream()
+        .map(FrozenGuest::vm)
+        .distinct()
+        .map(vm ->
+            StatusProblem.of(
+                Severity.ERROR, Optional.of(vm), Optional.empty(), new GuestNotThawed(vm)))
+        .forEach(problems::add);
     problems.addAll(forcedStops(vms, record, now));
     return problems;
   }

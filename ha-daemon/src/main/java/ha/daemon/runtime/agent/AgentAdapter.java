@@ -171,6 +171,10 @@ public final class AgentAdapter implements AutoCloseable {
         loop);
   }
 
+  public AttributeSink attributes() {
+    return new Attributes(loop);
+  }
+
   public HostView hostView() {
     return view;
   }

@@ -1,5 +1,6 @@
 package ha.daemon.runtime.job;
 
+import ha.agents.AttributeSink;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
 import ha.api.ApiError;
@@ -84,6 +85,7 @@ public final class JobAdapter
       DaemonTasks tasks,
       HostView view,
       HostMonitor monitor,
+      AttributeSink attributes,
       Function<ApiCall, CompletableFuture<ApiReply>> loop) {
     this.config = config;
     self = config.node();
@@ -112,7 +114,11 @@ public final class JobAdapter
     runner = new JobRunner(self, JobFeatures.ALL, tasks, threads);
     snapshots =
         new SnapshotWatch(
-            self, new SnapshotKeeper(host, self, MonoClock.SYSTEM), tasks, this::reportLost);
+            self,
+            new SnapshotKeeper(host, self, MonoClock.SYSTEM),
+            tasks,
+            attributes,
+            this::reportLost);
     new ImageWatch(self, ImageFiles.LOCAL, this::tryToStart).schedule(tasks);
     new LockCleanup(repositories).schedule(self, tasks);
     new HostRepairs(self, api, monitor, request -> tryToStart(request).isEmpty())
