@@ -156,6 +156,18 @@ final class FailoverCheckTest {
   }
 
   @Test
+  void aPassedThroughDeviceIsNotVerified() {
+    Bus bus = running(InlineVmSamples.yaml("libvirt"));
+    report(bus, ALICE, "utilization-memory-web", "4294967296");
+    report(bus, BOB, HostReport.MEMORY, "4096");
+    report(bus, ALICE, HostReport.hostDevice(new ResourceId("web")), "true");
+
+    assertThat(check(bus).summary())
+        .startsWith("failover is not verified")
+        .contains("web needs a passed-through device");
+  }
+
+  @Test
   void isNotReadyWithoutASpareNode() {
     Bus bus = running(CLUSTER);
     for (NodeName node : List.of(ALICE, BOB)) {

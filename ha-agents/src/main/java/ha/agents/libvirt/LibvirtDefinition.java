@@ -66,6 +66,13 @@ public final class LibvirtDefinition implements VmDefinition {
   }
 
   @Override
+  public boolean needsHostDevice() {
+    return xml.root().attributes("devices/interface", "type").contains("hostdev")
+        || xml.root().all("devices/hostdev").stream()
+            .anyMatch(device -> !device.attribute("source", "startupPolicy").equals("optional"));
+  }
+
+  @Override
   public Optional<String> uuid() {
     return xml.uuid();
   }

@@ -27,6 +27,9 @@ public interface VmDefinition {
   /** The files and block devices to which the guest can write. */
   List<String> writableDisks();
 
+  /** True if a start needs a passed-through USB, PCI or other device of the host. */
+  boolean needsHostDevice();
+
   /** In lower case. */
   Optional<String> uuid();
 

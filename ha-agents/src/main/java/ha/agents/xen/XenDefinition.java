@@ -28,6 +28,12 @@ public record XenDefinition(String text) implements VmDefinition {
   }
 
   @Override
+  public boolean needsHostDevice() {
+    XlSettings settings = settings();
+    return !settings.list("pci").isEmpty() || !settings.list("usbdev").isEmpty();
+  }
+
+  @Override
   public Optional<String> uuid() {
     return DomainConfig.read(text).uuid();
   }

@@ -31,6 +31,17 @@ public final class HostReport {
         .map(Long::valueOf);
   }
 
+  /** Present while the VM needs a passed-through device, which no host check covers. */
+  public static String hostDevice(ResourceId vm) {
+    return "#host-device/" + vm.base();
+  }
+
+  /** One node's report is enough, because the others may be unable to read the VM's file. */
+  public static boolean needsHostDevice(
+      ResourceId vm, Collection<? extends Map<String, String>> attributes) {
+    return attributes.stream().anyMatch(all -> all.containsKey(hostDevice(vm)));
+  }
+
   /** The node attribute that reports how much of a capacity a resource needs. */
   public static String utilization(String kind, ResourceId resource) {
     return "utilization-" + kind + "-" + resource.base();

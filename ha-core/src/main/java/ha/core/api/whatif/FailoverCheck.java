@@ -164,8 +164,19 @@ public final class FailoverCheck {
             .distinct()
             .toList();
     return down.isEmpty()
-        ? predicted
+        ? withHostDevices(predicted, running)
         : predicted.limitedBy(Survival.UNKNOWN, Phrases.few(down, 3, ", ") + " cannot run now");
+  }
+
+  /** The predicted losses stay as they are, because they determine the doctor's exit code. */
+  private FailoverReadiness withHostDevices(FailoverReadiness ready, Set<ResourceId> running) {
+    return running.stream()
+        .filter(vm -> HostReport.needsHostDevice(vm, view.record().attributes().values()))
+        .filter(vm -> ready.losses().stream().noneMatch(loss -> loss.expendable().contains(vm)))
+        .findFirst()
+        .map(vm -> vm + " needs a passed-through device, which the cluster cannot check")
+        .map(cause -> ready.limitedBy(Survival.UNKNOWN, cause))
+        .orElse(ready);
   }
 
   private boolean isAvailable(NodeName node) {

@@ -114,7 +114,11 @@ final class VmChecks {
         HypervisorState state = check(vms.getFirst()).state(type(vms.getFirst()));
         long used = 0;
         for (Need vm : vms) {
-          long bytes = definition(vm).map(VmDefinition::memoryBytes).orElse(0L);
+          Optional<VmDefinition> definition = definition(vm);
+          set(
+              HostReport.hostDevice(vm.resource()),
+              definition.filter(VmDefinition::needsHostDevice).map(_ -> "true"));
+          long bytes = definition.map(VmDefinition::memoryBytes).orElse(0L);
           if (state
               .domains()
               .contains(vm.parameters().getOrDefault("name", vm.resource().base()))) {
@@ -163,7 +167,7 @@ final class VmChecks {
         .orElse(mib);
   }
 
-  private void set(String name, Optional<String> value) {
+  private synchronized void set(String name, Optional<String> value) {
     if (!value.equals(Optional.ofNullable(published.get(name)))) {
       value.ifPresentOrElse(text -> published.put(name, text), () -> published.remove(name));
       loop.accept(new CoreEvent.AttributeSet(name, value));

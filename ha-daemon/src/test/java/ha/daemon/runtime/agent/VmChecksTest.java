@@ -84,6 +84,26 @@ final class VmChecksTest {
   }
 
   @Test
+  void reportsAPassedThroughDeviceWhileTheVmNeedsIt() {
+    String attribute = HostReport.hostDevice(new ResourceId("web"));
+    String dongle =
+        YAML.replace(
+            "</devices>",
+            "<hostdev mode='subsystem' type='usb'><source><vendor id='0x1234'/><product"
+                + " id='0x0001'/></source></hostdev></devices>");
+    probe(dongle, AgentResult.NOT_RUNNING);
+    assertThat(attributes).containsKey(attribute).doesNotContainKey(REPORT);
+
+    prerequisites.use(
+        InlineVmSamples.read(dongle.replace("<source>", "<source startupPolicy='optional'>")));
+    prerequisites.recheck();
+    assertThat(attributes).doesNotContainKey(attribute);
+
+    probe(InlineVmSamples.yaml("xen").replace("vif =", "pci = ['01:00.0']; vif ="), AgentResult.OK);
+    assertThat(attributes).containsKey(attribute);
+  }
+
+  @Test
   void doesNotReportARunningVm() {
     host.files.remove("/iso/a.iso");
     probe(YAML, AgentResult.OK);
