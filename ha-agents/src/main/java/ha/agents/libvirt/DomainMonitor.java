@@ -6,12 +6,14 @@ import ha.agents.AgentResult.Failed;
 import ha.agents.AgentResult.NotRunning;
 import ha.agents.AgentResult.Ok;
 import ha.agents.Seen;
+import ha.agents.ToolRun;
 import ha.agents.command.ProcessView;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Inactive;
 import ha.agents.libvirt.DomainStatus.OutOfTime;
 import ha.agents.libvirt.DomainStatus.Unreachable;
 import ha.agents.vm.ResumePermit;
+import ha.host.KernelLog;
 import ha.host.libvirt.DomainState;
 import ha.host.libvirt.DomainState.Phase;
 import ha.host.libvirt.LibvirtMigration.MigrationMark;
@@ -39,7 +41,27 @@ record DomainMonitor(
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration MAX_STATE_CHANGE = Duration.ofSeconds(8);
 
+  /** The recovery of the VM waits for this query. */
+  private static final Duration KERNEL_LOG_TIMEOUT = Duration.ofSeconds(1);
+
   AgentResult run(DomainWatches watches) throws InterruptedException {
+    List<ProcessView> before = processes.lastSeen(domain);
+    AgentResult result = check(watches);
+    return result instanceof NotRunning && expected && wasKilledForMemory(before)
+        ? new NotRunning("the host's out-of-memory (OOM) killer has ended QEMU")
+        : result;
+  }
+
+  private boolean wasKilledForMemory(List<ProcessView> qemu) throws InterruptedException {
+    return !qemu.isEmpty()
+        && call.remaining().compareTo(KERNEL_LOG_TIMEOUT.multipliedBy(2)) > 0
+        && new ToolRun(call)
+            .query(KERNEL_LOG_TIMEOUT, KernelLog.oomKills())
+            .filter(killed -> qemu.stream().map(ProcessView::pid).anyMatch(killed::contains))
+            .isPresent();
+  }
+
+  private AgentResult check(DomainWatches watches) throws InterruptedException {
     Virsh virsh = Virsh.local(call);
     // The view knows only the domain's name, so QEMU must confirm the UUID.
     if (domain.uuid().isPresent()
