@@ -107,6 +107,18 @@ class VolumeCommandsTest extends CommandTest {
   }
 
   @Test
+  void createAcceptsAVolumeGroupForEachNode() {
+    jobEndsWith(JobKind.CREATE, JobResult.NONE);
+    Run run = run().hactl("volume", "create", "web", "--size=1G", "--vg", "a", "--vg", "bob=b");
+
+    assertThat(run.code()).isZero();
+    var target = started().getFirst().target();
+    assertThat(target.volumeGroupOn(Samples.ALICE)).contains("a");
+    assertThat(target.volumeGroupOn(Samples.BOB)).contains("b");
+    assertThat(target.commonVolumeGroup()).isEmpty();
+  }
+
+  @Test
   void createIfMissingSkipsAnExistingVolume() {
     jobEndsWith(JobKind.CREATE, JobResult.NONE);
     daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME), List.of()));
@@ -139,6 +151,8 @@ class VolumeCommandsTest extends CommandTest {
         "--size 50",
         "--size 1G --mount /srv",
         "--size 1G --filesystem ocfs2",
+        "--size 1G --vg bob=a --vg bob=b",
+        "--size 1G --disk bob=/dev/sdb --vg bob=a",
         "--size 1G --disk /dev/sdb --vg vg0"
       })
   void createRejectsUnclearOptions(String options) {

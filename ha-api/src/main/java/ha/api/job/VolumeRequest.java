@@ -30,7 +30,8 @@ public sealed interface VolumeRequest {
    * Where new logical volumes go.
    *
    * @param nodes the two nodes; may be empty if the cluster has only two
-   * @param volumeGroup absent: the only one on each node, or the one that the cluster has created
+   * @param volumeGroup absent: the only one on each node, or the one that the cluster has created.
+   *     Either a name, or a comma-separated list in which {@code NODE=NAME} applies to one node
    * @param disks blank disks on which to create a volume group, by node; the key {@code *} means
    *     all nodes
    * @param link the index of the cluster link that replicates; absent: the last one
@@ -47,6 +48,28 @@ public sealed interface VolumeRequest {
     public StorageTarget {
       nodes = List.copyOf(nodes);
       disks = FixedMap.copyOf(disks);
+    }
+
+    /** By node, like {@link #disks}. LVM allows neither a comma nor an equals sign in a name. */
+    public SortedMap<String, String> volumeGroups() {
+      SortedMap<String, String> byNode = new TreeMap<>();
+      for (String entry : volumeGroup.map(all -> List.of(all.split(",", -1))).orElse(List.of())) {
+        int equals = entry.indexOf('=');
+        byNode.put(
+            equals < 0 ? ALL_NODES : entry.substring(0, equals), entry.substring(equals + 1));
+      }
+      return byNode;
+    }
+
+    public Optional<String> volumeGroupOn(NodeName node) {
+      SortedMap<String, String> byNode = volumeGroups();
+      return Optional.ofNullable(byNode.getOrDefault(node.value(), byNode.get(ALL_NODES)));
+    }
+
+    /** Present if one name applies to all nodes. */
+    public Optional<String> commonVolumeGroup() {
+      SortedMap<String, String> byNode = volumeGroups();
+      return Optional.ofNullable(byNode.get(ALL_NODES)).filter(_ -> byNode.size() == 1);
     }
 
     public Optional<String> disk(NodeName node) {

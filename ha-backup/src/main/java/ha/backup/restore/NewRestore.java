@@ -172,8 +172,8 @@ final class NewRestore {
     if (nodes.size() > 1 && !request.target().nodes().isEmpty()) {
       next = next.with("storage.nodes", nodes.getFirst() + "\n" + nodes.getLast());
     }
-    if (request.target().volumeGroup().isPresent()) {
-      next = next.with("storage.volume-group", request.target().volumeGroup().get());
+    if (request.target().commonVolumeGroup().isPresent()) {
+      next = next.with("storage.volume-group", request.target().commonVolumeGroup().get());
     }
     Optional<Integer> link = request.target().link();
     return link.isEmpty() ? next : next.with("storage.link", link.get().toString());

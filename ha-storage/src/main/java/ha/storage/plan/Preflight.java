@@ -25,6 +25,7 @@ import ha.storage.host.Ocfs2Files;
 import ha.storage.job.VolumeResources;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The checks of a job's nodes that do not depend on where the volume is stored. */
 public record Preflight(JobContext context, JobSubmission submission) {
@@ -77,11 +78,17 @@ public record Preflight(JobContext context, JobSubmission submission) {
   }
 
   static void requireDisksOn(StorageTarget target, List<NodeName> nodes) throws Refusal {
-    for (String node : target.disks().keySet()) {
+    requireAmong("--disk", target.disks().keySet(), nodes);
+    requireAmong("--vg", target.volumeGroups().keySet(), nodes);
+  }
+
+  private static void requireAmong(String option, Set<String> named, List<NodeName> nodes)
+      throws Refusal {
+    for (String node : named) {
       if (!node.equals(StorageTarget.ALL_NODES)
           && nodes.stream().noneMatch(n -> n.value().equals(node))) {
         throw Refusal.invalid(
-            "--disk names '" + node + "', but the job uses disks only on " + Phrases.all(nodes),
+            option + " names '" + node + "', but the job uses disks only on " + Phrases.all(nodes),
             "correct the node name");
       }
     }

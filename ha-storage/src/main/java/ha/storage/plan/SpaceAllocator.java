@@ -60,8 +60,8 @@ public final class SpaceAllocator {
       throws Refusal {
     Optional<String> path = target.disk(host.node());
     if (path.isEmpty()) {
-      return existing(
-          host, target.volumeGroup().isPresent() ? target.volumeGroup().get() : defaultGroup(host));
+      Optional<String> group = target.volumeGroupOn(host.node());
+      return existing(host, group.isPresent() ? group.get() : defaultGroup(host));
     }
     InspectedDisk disk =
         host.disk()
@@ -142,7 +142,7 @@ public final class SpaceAllocator {
     List<String> names =
         host.volumeGroups().stream()
             .filter(group -> !group.incomplete())
-            .map(VolumeGroup::name)
+            .map(group -> host.node() + "=" + group.name())
             .toList();
     return new Refusal(
         VolumeError.VOLUME_GROUP_UNUSABLE,

@@ -45,10 +45,23 @@ final class JobPlannerTest {
           List.of(), Optional.empty(), new TreeMap<>(Map.of("*", "/dev/sdb")), Optional.empty());
 
   private final TestLeader leader = new TestLeader(StorageFeature.JOBS);
+  private List<String> groupSuffixes = List.of();
   private int sectorBytesOnBob = 512;
   private List<String> missingPrograms = List.of();
   private Optional<String> obstacle = Optional.empty();
   private final SortedMap<String, String> openDevices = new TreeMap<>();
+
+  @Test
+  void eachNodeCanHaveItsOwnVolumeGroup() throws Refusal {
+    groupSuffixes = List.of("-vg", "-data");
+    assertRefused(createIn("alice-vg"), "bob has no volume group 'alice-vg'");
+    assertRefused(createIn("alice-vg,carol=bob-vg"), "--vg names 'carol'");
+
+    submit(createIn("alice-vg,bob=bob-data"));
+    assertThat(leader.record.volume(WEB).orElseThrow().replicas())
+        .extracting(ManagedVolume.Backing::volumeGroup)
+        .containsExactly("alice-vg", "bob-data");
+  }
 
   @Test
   void aBlockedPortIsFoundBeforeTheZeroing() throws Refusal {
@@ -357,6 +370,12 @@ final class JobPlannerTest {
         new ResourceId(name), bytes, DISK, Optional.empty(), Optional.empty());
   }
 
+  private static VolumeRequest createIn(String groups) {
+    var target =
+        new StorageTarget(List.of(), Optional.of(groups), new TreeMap<>(), Optional.empty());
+    return new VolumeRequest.CreateVolume(WEB, GIB, target, Optional.empty(), Optional.empty());
+  }
+
   private List<HostInventory> hosts() {
     return List.of(host(ALICE, 512), host(BOB, sectorBytesOnBob));
   }
@@ -374,7 +393,11 @@ final class JobPlannerTest {
             .toList();
     List<HostInventory.VolumeGroup> groups =
         leader.record.volumes().isEmpty()
-            ? List.of()
+            ? groupSuffixes.stream()
+                .map(suffix ->
+                    new HostInventory.VolumeGroup(
+                        node + suffix, 50 * GIB, 4 << 20, false, false, new TreeMap<>(), disks))
+                .toList()
             : List.of(
                 new HostInventory.VolumeGroup(
                     "ha", 50 * GIB, 4 << 20, true, false, new TreeMap<>(), disks));

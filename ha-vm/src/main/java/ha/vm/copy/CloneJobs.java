@@ -58,6 +58,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -202,9 +203,13 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
   private static VolumeRequest.StorageTarget beside(ManagedVolume volume, VmRecord old) {
     List<String> groups =
         volume.replicas().stream().map(ManagedVolume.Backing::volumeGroup).distinct().toList();
+    String byNode =
+        volume.replicas().stream()
+            .map(replica -> replica.node() + "=" + replica.volumeGroup())
+            .collect(Collectors.joining(","));
     return new VolumeRequest.StorageTarget(
         volume.isSingle() ? List.of() : volume.nodes(),
-        Optional.of(groups.getFirst()).filter(_ -> groups.size() == 1),
+        Optional.of(groups.size() == 1 ? groups.getFirst() : byNode),
         new TreeMap<>(),
         old.spec().value("storage.link").map(Integer::valueOf));
   }

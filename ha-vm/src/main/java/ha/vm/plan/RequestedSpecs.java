@@ -71,7 +71,7 @@ public final class RequestedSpecs {
                 request.volume().isEmpty()
                     && nodes.size() > 1
                     && !request.target().nodes().isEmpty()));
-    put.accept("storage.volume-group", request.target().volumeGroup());
+    put.accept("storage.volume-group", request.target().commonVolumeGroup());
     put.accept("storage.link", request.target().link());
     CloudInitSettings guest = request.cloudInit().orElse(CloudInitSettings.NONE);
     put.accept("cloud-init.user", guest.user());

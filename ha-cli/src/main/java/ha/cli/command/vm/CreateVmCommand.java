@@ -107,9 +107,9 @@ final class CreateVmCommand implements Callable<Integer> {
 
   @Option(
       names = {"--vg", "--volume-group"},
-      paramLabel = "NAME",
+      paramLabel = "[NODE=]NAME",
       description = "Existing LVM volume group, as for hactl volume create.")
-  private @Nullable String volumeGroup;
+  private List<String> volumeGroups = new ArrayList<>();
 
   @Option(
       names = "--bridge",
@@ -179,7 +179,7 @@ final class CreateVmCommand implements Callable<Integer> {
                 Optional.ofNullable(iso).map(path -> ImageCommands.nameOrPath(context, path)),
                 Optional.ofNullable(volume),
                 sizes.stream().findFirst().map(StorageOptions::bytes),
-                StorageOptions.target(devices, volumeGroup, pair),
+                StorageOptions.target(devices, volumeGroups, pair),
                 Optional.ofNullable(hypervisor).map(CreateVmCommand::hypervisor),
                 Optional.ofNullable(bridge),
                 Optional.ofNullable(cpuModel),

@@ -26,11 +26,11 @@ public final class StorageOptions {
 
   @Option(
       names = {"--vg", "--volume-group"},
-      paramLabel = "NAME",
+      paramLabel = "[NODE=]NAME",
       description =
           "Existing LVM volume group (default: the one that the cluster has created, or the only"
-              + " one).")
-  private @Nullable String volumeGroup;
+              + " one). Repeat the option with NODE= if the nodes use different names.")
+  private List<String> volumeGroups = new ArrayList<>();
 
   /** The options that only new volumes have. */
   public static final class NodePairOptions {
@@ -49,11 +49,11 @@ public final class StorageOptions {
   }
 
   public StorageTarget target(NodePairOptions pair) {
-    return target(disks, volumeGroup, pair);
+    return target(disks, volumeGroups, pair);
   }
 
   public static StorageTarget target(
-      List<String> disks, @Nullable String volumeGroup, NodePairOptions pair) {
+      List<String> disks, List<String> volumeGroups, NodePairOptions pair) {
     SortedMap<String, String> byNode = new TreeMap<>();
     for (String disk : disks) {
       int equals = disk.startsWith("/") ? -1 : disk.indexOf('=');
@@ -66,13 +66,21 @@ public final class StorageOptions {
             "write --disk NODE=DEVICE once for each node");
       }
     }
-    if (volumeGroup != null && byNode.containsKey(StorageTarget.ALL_NODES)) {
+    Optional<String> groups = volumeGroups.stream().reduce((one, other) -> one + "," + other);
+    StorageTarget target =
+        new StorageTarget(pair.nodes, groups, byNode, Optional.ofNullable(pair.link));
+    if (groups.isPresent() && target.volumeGroups().size() < groups.get().split(",", -1).length) {
+      throw usage(
+          "--vg is given twice for the same node", "write --vg NODE=NAME once for each node");
+    }
+    if (target.volumeGroups().keySet().stream()
+        .anyMatch(
+            node -> byNode.containsKey(node) || byNode.containsKey(StorageTarget.ALL_NODES))) {
       throw usage(
           "--disk and --vg cannot be used together",
           "use --disk for a blank disk, or --vg for an existing volume group");
     }
-    return new StorageTarget(
-        pair.nodes, Optional.ofNullable(volumeGroup), byNode, Optional.ofNullable(pair.link));
+    return target;
   }
 
   /** A size needs a unit, because LVM would read a plain number as MiB and others as bytes. */
