@@ -1,6 +1,7 @@
 package ha.host.lvm;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The section {@code devices} of LVM's configuration. */
@@ -12,18 +13,22 @@ public record LvmDeviceSettings(List<String> lines) {
   }
 
   /**
-   * The first matching rule of the global filter decides. A device that matches no rule is
-   * accepted.
+   * The first matching rule of the global filter decides for each name of a device. LVM uses the
+   * device if a rule accepts any name, or if no rule matches.
    *
    * @throws java.util.regex.PatternSyntaxException if Java cannot read a rule
    */
-  public boolean rejects(String device) {
+  public boolean rejects(List<String> names) {
+    List<String> actions = names.stream().flatMap(name -> action(name).stream()).toList();
+    return actions.contains("r") && !actions.contains("a");
+  }
+
+  private Optional<String> action(String device) {
     return lines.stream()
         .filter(line -> line.startsWith("global_filter="))
         .flatMap(line -> RULE.matcher(line).results())
         .filter(rule -> Pattern.compile(rule.group(2).replace("\\\\", "\\")).matcher(device).find())
         .findFirst()
-        .filter(rule -> rule.group(1).equals("r"))
-        .isPresent();
+        .map(rule -> rule.group(1));
   }
 }

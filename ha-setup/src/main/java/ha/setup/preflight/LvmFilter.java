@@ -6,6 +6,7 @@ import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
 import ha.model.definition.DrbdVolumes;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.PatternSyntaxException;
 
@@ -14,6 +15,9 @@ final class LvmFilter {
 
   /** The device of the first managed volume. */
   private static final String DEVICE = "/dev/drbd100";
+
+  /** udev links each block device by its major and minor number. */
+  private static final String ALIAS = "/dev/block/147:100";
 
   private LvmFilter() {}
 
@@ -29,15 +33,16 @@ final class LvmFilter {
       // With a devices file, LVM uses only the listed devices and ignores the filters.
       boolean listed =
           settings.usesDevicesFile() && Files.exists(source.at("/etc/lvm/devices/system.devices"));
-      return listed || settings.rejects(DEVICE)
+      return listed || settings.rejects(List.of(DEVICE, ALIAS))
           ? Optional.empty()
           : Optional.of(
               PreflightIssue.warns(
                   SetupCode.LVM_SCANS_DRBD,
                   "LVM scans DRBD devices, so a guest's logical volumes can block the move of its"
                       + " VM",
-                  "unless the host itself uses LVM on DRBD, put this rule first in the devices"
-                      + " section of /etc/lvm/lvm.conf: global_filter = [\"r|^/dev/drbd|\"]"));
+                  "unless the host itself uses LVM on DRBD, remove any rule that accepts all"
+                      + " devices, and put this rule first in the devices section"
+                      + " of /etc/lvm/lvm.conf: global_filter = [\"r|^/dev/drbd|\"]"));
     } catch (FactSource.ToolFailure e) {
       return Optional.of(e.skipped("the LVM filter"));
     } catch (PatternSyntaxException e) {

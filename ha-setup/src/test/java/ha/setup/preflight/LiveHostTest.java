@@ -218,6 +218,8 @@ class LiveHostTest {
     assertThat(warnsAboutLvm("['a|.*|']")).isTrue();
     assertThat(codes(NODE, CLUSTER)).doesNotContain("lvm-scans-drbd");
     assertThat(warnsAboutLvm("['a|.*|','r|^/dev/drbd|']")).isTrue();
+    assertThat(warnsAboutLvm("['r|^/dev/drbd|','a|.*|']")).isTrue();
+    assertThat(warnsAboutLvm("['r|^/dev/drbd|','r|^/dev/block/147:|','a|.*|']")).isFalse();
     assertThat(warnsAboutLvm("['r|/dev/zd.*|']")).isTrue();
     assertThat(warnsAboutLvm("'r|^/dev/drbd|'")).isFalse();
     assertThat(warnsAboutLvm("['a|^/dev/sd|','r/.*/']")).isFalse();
