@@ -72,6 +72,21 @@ final class ScheduleSyntaxTest {
   }
 
   @Test
+  void theScheduleOfAnUnknownVmGetsAWarning() {
+    String yaml =
+        FILE.formatted("schedules: {mail: '04:00', mial: '05:00'}")
+            + "vms: {mail: {disks: {root: {size: 1G}}}}";
+    ReadResult result = new YamlReader(CronValidator.SHAPE_ONLY).read("cluster.yaml", yaml);
+
+    assertThat(result.definitions()).isPresent();
+    assertThat(result.findings())
+        .filteredOn(finding -> finding.message().contains("backup schedule"))
+        .singleElement()
+        .asString()
+        .contains("'mial'", "write mail");
+  }
+
+  @Test
   void onlyTheNewSyntaxNeedsTheNewFormat() {
     assertThat(YamlReader.newerThan(8, FILE.formatted("schedule: '02:30'"))).isPresent();
     assertThat(YamlReader.newerThan(8, FILE.formatted("schedule: '0 30 2 * * ?'"))).isEmpty();

@@ -106,6 +106,7 @@ final class VmSectionTest {
           disks: {root: {}}                         | has no size
           disks: {a.b: {size: 1G}}                  | not a valid name for a disk
           disks: {root: {image: /a.img}}            | the key 'format'
+          networks: {lan: {bridge: b, tag: 20}}     | write vlan
           networks: {lan: {}}                       | required key 'bridge'
           networks: {a: {bridge: b, mac: 01:00:00:00:00:01}} | unicast
           storage: {nodes: [alice, alice]}          | two different nodes

@@ -10,6 +10,7 @@ import ha.model.backup.Retention;
 import ha.model.backup.ScheduleSyntax;
 import ha.model.definition.DefinitionKeys;
 import ha.model.definition.SourcePosition;
+import ha.model.key.Spelling;
 import ha.model.key.TextForms;
 import ha.model.yaml.syntax.FindingCode;
 import ha.model.yaml.syntax.Yaml;
@@ -79,6 +80,7 @@ final class BackupReader {
     SortedMap<String, String> schedules = new TreeMap<>();
     for (Yaml.Entry entry : fields.entries("schedules")) {
       fields.context.uses.addKey(entry);
+      warnOfUnknownName(entry, fields.context);
       fields
           .context
           .text(entry.value(), entry.key())
@@ -86,6 +88,20 @@ final class BackupReader {
           .ifPresent(cron -> schedules.put(entry.key(), cron));
     }
     return schedules;
+  }
+
+  /** Not an error, so that removing a VM does not make the configuration invalid. */
+  private static void warnOfUnknownName(Yaml.Entry entry, ReadContext context) {
+    if (!context.names.targets.contains(entry.key())) {
+      context.findings.warning(
+          FindingCode.CONFIG_NO_EFFECT,
+          entry.position(),
+          "the backup schedule of '"
+              + entry.key()
+              + "' has no effect: no VM or volume has this name",
+          "",
+          Spelling.meant(entry.key(), context.names.targets, "remove it"));
+    }
   }
 
   private static Optional<String> schedule(Fields fields, String key) {

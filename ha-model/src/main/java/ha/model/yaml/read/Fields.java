@@ -18,7 +18,9 @@ import java.util.function.Function;
 public final class Fields {
   /** Words for which the nearest spelling would suggest a wrong key, or none. */
   private static final Map<String, String> SYNONYMS =
-      Map.of("ram", "memory", "mem", "memory", "vcpu", "cpus", "cores", "cpus", "cdrom", "iso");
+      Map.of(
+          "ram", "memory", "mem", "memory", "vcpu", "cpus", "cores", "cpus", "cdrom", "iso", "tag",
+          "vlan");
 
   /** The most valid keys that an error message lists. */
   static final int MAX_LISTED = 14;
