@@ -227,7 +227,9 @@ public final class VmHosts {
                   .orElse("the nodes have no network bridge in common")
               + ": "
               + byNode(host -> host.bridges().isEmpty() ? "none" : Phrases.all(host.bridges())),
-          Fix.advice("see \"Create a bridge\" in docs/guides/install.md"));
+          Fix.advice(
+              "use a Linux bridge, because Open vSwitch is not supported; see \"Create a bridge\""
+                  + " in docs/guides/install.md"));
     }
     return candidates.getFirst();
   }

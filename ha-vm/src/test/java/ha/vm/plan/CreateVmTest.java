@@ -184,6 +184,10 @@ final class CreateVmTest {
   void refusesUnsuitableNodes() {
     bridgesOfBob = List.of("br1", "virbr0");
     assertRefused("no network bridge in common: alice has br0 and virbr0; bob has br1 and virbr0");
+    assertThatThrownBy(() -> submit(false))
+        .isInstanceOfSatisfying(
+            Refusal.class,
+            refusal -> assertThat(refusal.error().fixes()).asString().contains("Open vSwitch"));
     memory = 64 * GIB;
     assertRefused("alice has only 16 GiB of memory");
     memory = GIB;
