@@ -14,6 +14,7 @@ import ha.core.api.whatif.FailoverCheck;
 import ha.model.NodeName;
 import ha.model.hardware.SensorReading;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterUplinks;
 import ha.model.outage.Outage;
 import ha.model.vm.UplinkReport;
 import ha.policy.Scheduler;
@@ -126,6 +127,17 @@ class UplinkFailoverTest {
     assertStays("no other node has a better connection");
     pull(ALICE, "br1");
     assertMigrates();
+  }
+
+  @Test
+  void aPlannedMoveNeedsEveryWorkingNetworkOnTheTarget() {
+    UplinkReport third = UplinkReport.EMPTY.withVm(WEB, List.of("br0", "br1", "br2"));
+    publish(ALICE, third.withUp("br2"));
+    assertThat(ClusterUplinks.of(scene.cluster.record()).lossByMove(WEB, ALICE, BOB))
+        .contains("br2 has no uplink on bob");
+    assertThat(readiness()).as("bob has not checked br2 yet").startsWith("failover is ready");
+    publish(BOB, third);
+    assertThat(readiness()).contains("br2 has no uplink on bob");
   }
 
   @Test

@@ -41,12 +41,29 @@ public record ClusterUplinks(SortedMap<NodeName, UplinkReport> nodes) {
     return nodes.values().stream().anyMatch(report -> report.state(network) == state);
   }
 
-  /** Why a move would disconnect the VM from a network that it has now. */
+  /** Why a planned move may disconnect the VM from a network that it has now. */
   public Optional<String> lossByMove(ResourceId vm, NodeName source, NodeName target) {
+    return loss(vm, source, target, _ -> true);
+  }
+
+  /** Like {@link #lossByMove}, but ignores the networks that the target has not checked yet. */
+  public Optional<String> knownLossByMove(ResourceId vm, NodeName source, NodeName target) {
+    UplinkReport there = on(target);
+    return loss(
+        vm,
+        source,
+        target,
+        network ->
+            there.state(network) == UplinkState.LOST || there.networksOf(vm).contains(network));
+  }
+
+  private Optional<String> loss(
+      ResourceId vm, NodeName source, NodeName target, Predicate<String> included) {
     return on(source).networksOf(vm).stream()
         .filter(network ->
             on(source).state(network) == UplinkState.UP
-                && on(target).state(network) == UplinkState.LOST)
+                && on(target).state(network) != UplinkState.UP)
+        .filter(included)
         .findFirst()
         .map(network -> network + " has no uplink on " + target);
   }

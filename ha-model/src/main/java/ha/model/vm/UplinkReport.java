@@ -26,6 +26,9 @@ public record UplinkReport(SortedMap<String, String> attributes) {
   private static final String VM = PREFIX + "vm/";
   private static final String BYPASS = PREFIX + "bypass";
 
+  /** The prefix makes it one of the attributes that a reboot keeps. */
+  private static final String HAD_PORT = "lasting/" + PREFIX + "had-port/";
+
   public UplinkReport {
     attributes = FixedMap.copyOf(attributes);
   }
@@ -33,7 +36,7 @@ public record UplinkReport(SortedMap<String, String> attributes) {
   public static UplinkReport of(Map<String, String> all) {
     SortedMap<String, String> own = new TreeMap<>();
     all.forEach((name, value) -> {
-      if (name.startsWith(PREFIX)) {
+      if (name.startsWith(PREFIX) || name.startsWith(HAD_PORT)) {
         own.put(name, value);
       }
     });
@@ -56,6 +59,15 @@ public record UplinkReport(SortedMap<String, String> attributes) {
 
   public UplinkReport withLost(String network, Instant since) {
     return with(NETWORK + network, since.toString());
+  }
+
+  public UplinkReport withPort(String network) {
+    return with(HAD_PORT + network, "true");
+  }
+
+  /** True if the network has had a port on this node, even before its last boot. */
+  public boolean hadPort(String network) {
+    return attributes.containsKey(HAD_PORT + network);
   }
 
   public UplinkReport withVm(ResourceId vm, List<String> networks) {

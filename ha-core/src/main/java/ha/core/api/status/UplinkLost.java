@@ -43,7 +43,8 @@ public record UplinkLost(NodeName node, String network) implements ProblemKind {
 
   @Override
   public List<Fix> fixes() {
-    return List.of(repair(node));
+    return List.of(
+        repair(node), Fix.advice("check that the port of " + network + " has not been renamed"));
   }
 
   @Override

@@ -261,7 +261,7 @@ public final class FailoverCheck {
   private Optional<String> missingUplink(ResourceFate fate, NodeName lost) {
     return fate.to().stream()
         .filter(_ -> fate.outcome() == Fate.MOVES)
-        .flatMap(target -> uplinks.lossByMove(fate.name(), lost, target).stream())
+        .flatMap(target -> uplinks.knownLossByMove(fate.name(), lost, target).stream())
         .findFirst();
   }
 

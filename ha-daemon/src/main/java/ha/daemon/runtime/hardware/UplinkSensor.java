@@ -5,6 +5,7 @@ import ha.model.NodeName;
 import ha.model.ledger.ClusterUplinks;
 import ha.model.vm.UplinkReport;
 import ha.model.vm.UplinkState;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,6 +77,8 @@ final class UplinkSensor {
               .anyMatch(
                   node -> !node.equals(self) && cluster.on(node).state(network) == UplinkState.UP);
       if (ports.names().isEmpty()) {
+        // The start check reports a missing bridge, and that of a VLAN appears late in each boot.
+        uplink.hadPort |= cluster.on(self).hadPort(network) && Files.exists(net.resolve(network));
         // A failed adapter can disappear. If no node has a port, the bridge is now internal.
         uplink.expected = uplink.hadPort && upElsewhere;
       } else {
@@ -83,6 +86,9 @@ final class UplinkSensor {
         uplink.hadPort = true;
         uplink.expected |=
             ports.connected() || upElsewhere || cluster.anyReports(network, UplinkState.LOST);
+      }
+      if (uplink.hadPort) {
+        report = report.withPort(network);
       }
       if (uplink.expected) {
         uplink.observe(ports.connected(), now, wall);

@@ -7,6 +7,7 @@ import ha.agents.xen.XenDefinition;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterUplinks;
+import ha.model.ledger.LastingAttributes;
 import ha.model.vm.UplinkReport;
 import ha.model.vm.UplinkState;
 import java.io.IOException;
@@ -81,6 +82,23 @@ class UplinkSensorTest {
   void aBridgeWithoutAPortIsInternal() {
     cluster.nodes().put(BOB, UplinkReport.EMPTY.withUp("br0"));
     assertThat(after(1)).isEqualTo(UplinkState.ABSENT);
+  }
+
+  @Test
+  void aPortThatIsMissingAfterARebootIsLost() throws IOException {
+    attach("br0", "eno1");
+    var kept =
+        new TreeMap<>(
+            new UplinkSensor(ALICE, net)
+                .read(UplinkReport.EMPTY, Set.of("br0"), cluster, now, Instant.EPOCH)
+                .attributes());
+    kept.keySet().removeIf(name -> !LastingAttributes.is(name));
+    cluster.nodes().put(ALICE, UplinkReport.of(kept));
+    cluster.nodes().put(BOB, UplinkReport.EMPTY.withUp("br0"));
+    Files.delete(net.resolve("br0/lower_eno1"));
+    assertThat(after(1)).isEqualTo(UplinkState.LOST);
+    attach("br0", "eno1np0");
+    assertThat(after(1)).isEqualTo(UplinkState.UP);
   }
 
   @Test
