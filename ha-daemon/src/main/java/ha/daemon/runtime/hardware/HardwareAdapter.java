@@ -2,6 +2,7 @@ package ha.daemon.runtime.hardware;
 
 import ha.core.api.status.HardwareReadings;
 import ha.core.controller.state.HostProblem;
+import ha.daemon.runtime.bridge.BridgeTasks;
 import ha.daemon.runtime.fence.FenceAdapter;
 import ha.daemon.runtime.loop.Loop;
 import ha.fencing.device.BmcDevice;
@@ -62,7 +63,9 @@ public final class HardwareAdapter implements AutoCloseable {
             Urgency.URGENT,
             () -> new HardwareReadings(loop.view()).inventoryUpdates().forEach(loop::post));
     this.evacuation = new EvacuationWatch(self, loop, tasks);
-    new UplinkWatch(self, Path.of("/"), loop::post, tasks, LinkEvents::follow).schedule();
+    BridgeTasks bridges = new BridgeTasks(self, tasks);
+    new UplinkWatch(self, Path.of("/"), loop::post, tasks, LinkEvents::follow, bridges::check)
+        .schedule();
     tasks.onChange((_, state) -> changed(state));
   }
 

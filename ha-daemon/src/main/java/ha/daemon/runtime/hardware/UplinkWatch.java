@@ -60,6 +60,7 @@ final class UplinkWatch {
   private final Consumer<CoreEvent> loop;
   private final DaemonTasks tasks;
   private final Function<Runnable, BooleanSupplier> subscribe;
+  private final Consumer<List<ConfiguredVm>> afterReading;
   private final PeriodicTask definitionTask;
   private final PeriodicTask portTask;
   private volatile AttachedVms attached = new AttachedVms(UplinkReport.EMPTY, Set.of());
@@ -80,12 +81,14 @@ final class UplinkWatch {
       Path root,
       Consumer<CoreEvent> loop,
       DaemonTasks tasks,
-      Function<Runnable, BooleanSupplier> subscribe) {
+      Function<Runnable, BooleanSupplier> subscribe,
+      Consumer<List<ConfiguredVm>> afterReading) {
     this.self = self;
     this.root = root;
     this.loop = loop;
     this.tasks = tasks;
     this.subscribe = subscribe;
+    this.afterReading = afterReading;
     this.sensor = new UplinkSensor(self, root.resolve("sys/class/net"));
     this.definitionTask = tasks.onRequest("uplink-vms", Urgency.URGENT, this::readDefinitions);
     this.portTask = tasks.onRequest("uplink-ports", Urgency.URGENT, this::readPorts);
@@ -201,6 +204,7 @@ final class UplinkWatch {
         .changesSince(published)
         .forEach((name, value) -> loop.accept(new CoreEvent.AttributeSet(name, value)));
     published = report;
+    afterReading.accept(vms);
     if (watched.networks().isEmpty()) {
       portTask.stopRepeating();
     } else {

@@ -38,7 +38,8 @@ class UplinkWatchTest {
             changed -> {
               event = changed;
               return () -> receiving;
-            })
+            },
+            _ -> {})
         .schedule();
     String yaml =
         """
