@@ -13,8 +13,10 @@ import ha.api.Refusal;
 import ha.core.api.whatif.FailoverCheck;
 import ha.model.NodeName;
 import ha.model.hardware.SensorReading;
+import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterUplinks;
+import ha.model.ledger.NetworkProbeReport;
 import ha.model.outage.Outage;
 import ha.model.vm.UplinkReport;
 import ha.policy.Scheduler;
@@ -95,6 +97,19 @@ class UplinkFailoverTest {
     plug(ALICE, "br0");
     assertStays("[evacuation-hold]");
     assertThat(readiness()).startsWith("failover is ready");
+  }
+
+  @Test
+  void lostTestPacketsAreReportedAndMoveNothing() {
+    for (NodeName node : List.of(ALICE, BOB)) {
+      NodeName peer = node.equals(ALICE) ? BOB : ALICE;
+      var report = new NetworkProbeReport(1, List.of(), List.of(peer), scene.cluster.wall());
+      scene.attribute(node, NetworkProbeReport.attribute("br0"), Json.text(report));
+      scene.attribute(node, NetworkProbeReport.reachedAttribute("br0"), peer.value());
+    }
+    assertStays("[guest-network-failed] test packets on br0 no longer pass between alice and bob");
+    scene.attribute(BOB, NetworkProbeReport.reachedAttribute("br0"), "");
+    assertThat(scene.problems()).doesNotContain("[guest-network-failed]");
   }
 
   @Test

@@ -269,6 +269,7 @@ public record StatusBuilder(ApiView situation) {
     all.addAll(new HardwareReadings(situation).problems());
     all.addAll(EvacuationStatus.of(situation).problems());
     all.addAll(UplinkLost.problems(situation.record()));
+    all.addAll(GuestNetworkFailed.problems(situation.record()));
     situation.diagnosis().problems().stream()
         .filter(problem -> noQuorum.filter(shown -> isSame(shown, problem)).isEmpty())
         .forEach(all::add);

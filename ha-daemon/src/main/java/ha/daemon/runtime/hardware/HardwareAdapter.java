@@ -63,7 +63,7 @@ public final class HardwareAdapter implements AutoCloseable {
             Urgency.URGENT,
             () -> new HardwareReadings(loop.view()).inventoryUpdates().forEach(loop::post));
     this.evacuation = new EvacuationWatch(self, loop, tasks);
-    BridgeTasks bridges = new BridgeTasks(self, tasks);
+    BridgeTasks bridges = new BridgeTasks(self, tasks, loop::post);
     new UplinkWatch(self, Path.of("/"), loop::post, tasks, LinkEvents::follow, bridges::check)
         .schedule();
     tasks.onChange((_, state) -> changed(state));
