@@ -4,6 +4,7 @@ import ha.api.Refusal;
 import ha.api.VolumeError;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.job.PatchDetail;
 import ha.model.message.Fix;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,11 @@ public interface MovePlanner {
   /** For a leader that has no scheduler. */
   MovePlanner NONE =
       new MovePlanner() {
+        @Override
+        public List<ClusterFault> faults() {
+          throw new UnsupportedOperationException();
+        }
+
         @Override
         public void requireSpare(NodeName node) {
           throw new UnsupportedOperationException();
@@ -36,6 +42,12 @@ public interface MovePlanner {
    * @param interrupted the other resources that stop or restart
    */
   record NodeDeparture(Map<ResourceId, NodeName> targets, List<ResourceId> interrupted) {}
+
+  /** A problem that may harm a VM, or prevent its failover. */
+  record ClusterFault(PatchDetail.FaultId id, String text) {}
+
+  /** The current faults, the most serious first. */
+  List<ClusterFault> faults();
 
   /** Refuses if a service would stay down after the loss of the node. */
   void requireSpare(NodeName node) throws Refusal;

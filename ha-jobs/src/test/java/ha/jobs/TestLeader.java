@@ -30,6 +30,7 @@ import ha.model.yaml.read.CronValidator;
 import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.syntax.FindingCode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,7 @@ public final class TestLeader {
   public final Set<NodeName> members = new TreeSet<>(List.of(ALICE, BOB));
   public final Set<NodeName> inMaintenance = new TreeSet<>();
   public final Map<List<Object>, ResourceStatus.State> states = new HashMap<>();
+  public final List<MovePlanner.ClusterFault> faults = new ArrayList<>();
   public Instant now = Instant.parse("2026-01-01T00:00:00Z");
   public boolean upgraded = true;
   public boolean typedVms = true;
@@ -129,7 +131,12 @@ public final class TestLeader {
         new NoMoves());
   }
 
-  private static final class NoMoves implements MovePlanner {
+  private final class NoMoves implements MovePlanner {
+    @Override
+    public List<MovePlanner.ClusterFault> faults() {
+      return faults;
+    }
+
     @Override
     public void requireSpare(NodeName node) {}
 

@@ -5,6 +5,7 @@ import ha.api.FailoverReadiness;
 import ha.api.PlanSummary;
 import ha.api.Refusal;
 import ha.api.VolumeError;
+import ha.core.api.status.StatusBuilder;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.PlanSummaries;
 import ha.core.api.whatif.FailoverCheck;
@@ -31,13 +32,21 @@ import java.util.TreeMap;
 public record LiveMoves(ApiView view, Definitions definitions, Decider decider)
     implements MovePlanner {
   @Override
+  public List<ClusterFault> faults() {
+    return ServerFaults.among(new StatusBuilder(view).problems(), risks());
+  }
+
+  private List<FailoverReadiness.PredictedLoss> risks() {
+    return FailoverCheck.now(view, decider).stream()
+        .flatMap(all -> all.losses().stream())
+        .filter(loss -> loss.verdict() == FailoverReadiness.Survival.AT_RISK)
+        .toList();
+  }
+
+  @Override
   public void requireSpare(NodeName node) throws Refusal {
     Optional<FailoverReadiness.PredictedLoss> risk =
-        FailoverCheck.now(view, decider).stream()
-            .flatMap(all -> all.losses().stream())
-            .filter(loss ->
-                loss.node().equals(node) && loss.verdict() == FailoverReadiness.Survival.AT_RISK)
-            .findFirst();
+        risks().stream().filter(loss -> loss.node().equals(node)).findFirst();
     if (risk.isPresent()) {
       throw MovePlanner.notRedundant(risk.get().text());
     }

@@ -1,24 +1,40 @@
 package ha.model.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
+import ha.model.message.Code;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
  * A job that takes servers down one at a time. It needs format 9.
  *
  * @param homes the server of each VM that was running at the start
+ * @param knownFaults those that existed at the start. A leader of version 1.1 drops them, and every
+ *     fault is then new.
  */
 public record PatchDetail(
-    List<NodeName> nodes, PatchMode mode, SortedMap<ResourceId, NodeName> homes)
+    List<NodeName> nodes,
+    PatchMode mode,
+    SortedMap<ResourceId, NodeName> homes,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FaultId> knownFaults)
     implements JobDetail {
   public PatchDetail {
     nodes = List.copyOf(nodes);
     homes = FixedMap.copyOf(homes);
+    knownFaults = List.copyOf(knownFaults);
   }
+
+  /** Identifies a problem, whichever node leads and wherever the resources run. */
+  public record FaultId(
+      Code code,
+      Optional<ResourceId> resource,
+      Optional<NodeName> node,
+      Optional<String> subject) {}
 
   /** The work on a server once it runs no VM. */
   public enum PatchMode {

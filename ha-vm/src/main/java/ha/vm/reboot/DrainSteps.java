@@ -2,16 +2,11 @@ package ha.vm.reboot;
 
 import ha.api.Refusal;
 import ha.jobs.LeaderHandlers;
-import ha.jobs.LeaderStep;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.event.NodeEvents;
 import ha.model.job.JobAction;
 import ha.model.job.PatchDetail;
-import ha.model.ledger.ClusterRecord;
-import ha.model.ledger.HistoryEvent;
 import ha.model.ledger.LedgerEntry;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -28,28 +23,8 @@ record DrainSteps(ServerWaits waits) {
               JobAction.WAIT_UNTIL_RETURNED,
               s -> s.isReady(() -> s.waits.requireArrived(s.homes())));
 
-  /**
-   * A fence or a failed VM may be the result of an update, which must not reach the next server.
-   */
   private boolean isReady(ServerWaits.ClusterCondition condition) throws Refusal {
-    ClusterRecord record = waits.context().record();
-    Instant start = waits.job().started();
-    for (ClusterRecord.FailureFact failure : record.failures()) {
-      if (homes().containsKey(failure.resource()) && !failure.last().isBefore(start)) {
-        throw LeaderStep.failure(
-            "%s of %s failed on %s: %s"
-                .formatted(
-                    failure.operation(), failure.resource(), failure.node(), failure.exitReason()));
-      }
-    }
-    for (HistoryEvent event : record.history()) {
-      if (!event.at().isBefore(start)
-          && !event.at().isAfter(waits.context().at())
-          && event.is(NodeEvents.FenceConfirmed.class)) {
-        throw LeaderStep.failure(event.text());
-      }
-    }
-    return waits.isReady(condition);
+    return new PatchGate(waits).isOpen(condition);
   }
 
   private List<LedgerEntry> away() throws Refusal {

@@ -7,6 +7,7 @@ import ha.jobs.JobContext;
 import ha.jobs.JobDraft;
 import ha.jobs.JobType;
 import ha.jobs.MovePlanner;
+import ha.jobs.MovePlanner.ClusterFault;
 import ha.jobs.PlanBuilder;
 import ha.model.Formats;
 import ha.model.NodeName;
@@ -59,8 +60,16 @@ public record PatchJobs(JobDraft draft) {
       job.byLeader(
           JobAction.RETURN_VMS, JobAction.WAIT_FOR_MIGRATIONS, JobAction.WAIT_UNTIL_RETURNED);
     }
+    List<ClusterFault> known = context.moves().faults();
+    known.forEach(fault ->
+        draft.warnings.add("This existing problem does not stop the job: " + fault.text()));
     return job.plan(JobKind.PATCH, List.of())
-        .with(new PatchDetail(nodes, request.mode(), redundancy.placement()));
+        .with(
+            new PatchDetail(
+                nodes,
+                request.mode(),
+                redundancy.placement(),
+                known.stream().map(ClusterFault::id).distinct().toList()));
   }
 
   private List<NodeName> servers(VolumeRequest.PatchServers request) throws Refusal {

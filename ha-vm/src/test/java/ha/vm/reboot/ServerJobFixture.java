@@ -36,6 +36,7 @@ public final class ServerJobFixture implements MovePlanner {
           TestLeader.YAML.replaceAll("192.168.9.(.)", "192.168.8.$1, $0")
               + "vms:\n  web: {disks: {root: {size: 1G}}}\n");
   public final TestLeader leader = cluster.leader;
+  public final List<MovePlanner.ClusterFault> faults = leader.faults;
   public boolean hasSpare = true;
   public boolean settled = true;
   private long id;
@@ -178,5 +179,10 @@ public final class ServerJobFixture implements MovePlanner {
   @Override
   public Map<ResourceId, NodeName> checked(Map<ResourceId, NodeName> targets) {
     return targets;
+  }
+
+  @Override
+  public List<MovePlanner.ClusterFault> faults() {
+    return faults;
   }
 }

@@ -1,0 +1,96 @@
+package ha.vm.reboot;
+
+import ha.api.Refusal;
+import ha.jobs.JobContext;
+import ha.jobs.LeaderStep;
+import ha.jobs.MovePlanner.ClusterFault;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.event.NodeEvents;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobStep;
+import ha.model.job.PatchDetail;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.HistoryEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Decides whether patch day may continue. Any new fault may be the result of an update, which must
+ * reach neither the VMs nor the next server.
+ */
+record PatchGate(ServerWaits waits) {
+  /** A server that has just rejoined has not reported its faults yet. */
+  private static final Duration FIRST_CHECKS = Duration.ofMinutes(1);
+
+  /** Like {@link ServerWaits#isReady}, so the warnings of a boot have time to end. */
+  boolean isOpen(ServerWaits.ClusterCondition condition) throws Refusal {
+    requireNoIncident();
+    List<NodeName> rebooted = rebooted(waits.job());
+    if (rebooted.isEmpty()) {
+      return waits.isReady(condition);
+    }
+    return rebooted.stream().noneMatch(this::hasJustJoined)
+        && waits.isReady(() -> {
+          requireNoNewFault(rebooted.getLast());
+          condition.require();
+        });
+  }
+
+  /** The servers that have rejoined, in the job's order. */
+  static List<NodeName> rebooted(Job job) {
+    return job.plan().steps().stream()
+        .limit(job.position())
+        .filter(step -> step.action() == JobAction.WAIT_FOR_NODE)
+        .map(JobStep::server)
+        .toList();
+  }
+
+  private boolean hasJustJoined(NodeName node) {
+    JobContext context = waits.context();
+    return Duration.between(context.record().node(node).since(), context.at())
+            .abs()
+            .compareTo(FIRST_CHECKS)
+        < 0;
+  }
+
+  private void requireNoNewFault(NodeName server) throws Refusal {
+    List<String> faults =
+        waits.context().moves().faults().stream()
+            .filter(fault -> !patch().knownFaults().contains(fault.id()))
+            .map(ClusterFault::text)
+            .toList();
+    if (!faults.isEmpty()) {
+      throw LeaderStep.failure(
+          "a new problem remains after the reboot of %s: %s"
+              .formatted(server, Phrases.few(faults, 3, "; ")));
+    }
+  }
+
+  /** A fence or a failed VM stops the job even if the cluster has recovered from it. */
+  private void requireNoIncident() throws Refusal {
+    ClusterRecord record = waits.context().record();
+    Instant start = waits.job().started();
+    for (ClusterRecord.FailureFact failure : record.failures()) {
+      if (patch().homes().containsKey(failure.resource()) && !failure.last().isBefore(start)) {
+        throw LeaderStep.failure(
+            "%s of %s failed on %s: %s"
+                .formatted(
+                    failure.operation(), failure.resource(), failure.node(), failure.exitReason()));
+      }
+    }
+    for (HistoryEvent event : record.history()) {
+      if (!event.at().isBefore(start)
+          && !event.at().isAfter(waits.context().at())
+          && event.is(NodeEvents.FenceConfirmed.class)) {
+        throw LeaderStep.failure(event.text());
+      }
+    }
+  }
+
+  private PatchDetail patch() {
+    return waits.job().plan().detail(PatchDetail.class).orElseThrow();
+  }
+}

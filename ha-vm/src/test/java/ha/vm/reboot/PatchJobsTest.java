@@ -1,0 +1,105 @@
+package ha.vm.reboot;
+
+import static ha.jobs.TestLeader.ALICE;
+import static ha.jobs.TestLeader.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.Refusal;
+import ha.api.job.VolumeRequest;
+import ha.jobs.MovePlanner.ClusterFault;
+import ha.jobs.TestLeader;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.Term;
+import ha.model.job.JobAction;
+import ha.model.job.JobState;
+import ha.model.job.PatchDetail;
+import ha.model.job.PatchDetail.FaultId;
+import ha.model.ledger.LedgerEntry;
+import ha.model.message.Code;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class PatchJobsTest {
+  private static final ClusterFault NO_NETWORK =
+      new ClusterFault(
+          new FaultId(
+              new Code("uplink-lost"), Optional.empty(), Optional.of(BOB), Optional.of("br0")),
+          "br0 on bob has lost its uplink");
+
+  private final ServerJobFixture servers;
+  private final TestLeader leader;
+
+  PatchJobsTest() throws Refusal {
+    servers = new ServerJobFixture();
+    leader = servers.leader;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNewFaultStopsTheJobBeforeAnyVmMoves(boolean both) throws Refusal {
+    patch(both ? List.of(BOB, ALICE) : List.of(BOB));
+    breakTheFirstServer();
+    assertThat(servers.job().state()).isEqualTo(JobState.FAILED);
+    assertThat(servers.job().failures().getFirst().action())
+        .isEqualTo(both ? JobAction.DRAIN_NODE : JobAction.RETURN_VMS);
+    assertThat(servers.job().cause()).contains("reboot of bob", NO_NETWORK.text());
+  }
+
+  @Test
+  void aTransientFaultOnlyDelaysTheJob() throws Refusal {
+    patch(List.of(BOB));
+    servers.run(JobAction.RETURN_VMS);
+    servers.faults.add(NO_NETWORK);
+    leader.now = leader.now.plus(Duration.ofMinutes(4));
+    assertThat(servers.run()).isEmpty();
+    servers.faults.clear();
+    assertFinishes();
+  }
+
+  @Test
+  void anOlderFaultIsOnlyNamedInThePreview() throws Refusal {
+    servers.faults.add(NO_NETWORK);
+    assertThat(patch(List.of(BOB, ALICE))).anyMatch(text -> text.contains(NO_NETWORK.text()));
+    assertFinishes();
+  }
+
+  @Test
+  void aServerGetsTimeToReportItsFaults() throws Refusal {
+    patch(List.of(BOB));
+    servers.run(JobAction.RETURN_VMS);
+    leader.commit(
+        List.of(
+            new LedgerEntry.TermBegan(
+                leader.now, new Term(2), ALICE, new TreeMap<>(Map.of(BOB, new Incarnation(2))))));
+    servers.setReplicaOfBob("UpToDate");
+    assertThat(servers.run()).isEmpty();
+    leader.now = leader.now.plus(Duration.ofMinutes(1));
+    assertFinishes();
+  }
+
+  private List<String> patch(List<NodeName> nodes) throws Refusal {
+    return servers
+        .start(new VolumeRequest.PatchServers(nodes, PatchDetail.PatchMode.UPDATE))
+        .warnings();
+  }
+
+  private void breakTheFirstServer() {
+    servers.run(JobAction.WAIT_FOR_NODE);
+    servers.faults.add(NO_NETWORK);
+    servers.run();
+    servers.passAnHour();
+    servers.run();
+  }
+
+  private void assertFinishes() {
+    servers.run();
+    assertThat(servers.job().state()).isEqualTo(JobState.DONE);
+  }
+}
