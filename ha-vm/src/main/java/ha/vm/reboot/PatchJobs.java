@@ -33,7 +33,8 @@ public record PatchJobs(JobDraft draft) {
               .queriesHostsIf(_ -> false)
               .changes(ServerWaits.LOCK)
               .handledBy(ServerWaits.HANDLERS, DrainSteps.HANDLERS, RebootSteps.HANDLERS)
-              .whenEnded(ServerWaits::liftMoves));
+              .whenEnded(ServerWaits::liftMoves)
+              .whenEnded(PatchFailed::recordResult));
 
   private JobPlan plan(VolumeRequest.PatchServers request) throws Refusal {
     JobContext context = draft.context();

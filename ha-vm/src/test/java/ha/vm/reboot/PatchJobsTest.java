@@ -5,6 +5,7 @@ import static ha.jobs.TestLeader.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Refusal;
+import ha.api.StatusProblem;
 import ha.api.job.VolumeRequest;
 import ha.jobs.MovePlanner.ClusterFault;
 import ha.jobs.TestLeader;
@@ -84,6 +85,40 @@ final class PatchJobsTest {
     assertFinishes();
   }
 
+  @Test
+  void aFailureIsReportedUntilTheRemainingServerIsPatched() throws Refusal {
+    patch(List.of(BOB, ALICE));
+    breakTheFirstServer();
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .contains("did not finish alice:", NO_NETWORK.text());
+    servers.faults.clear();
+    patch(List.of(BOB));
+    assertFinishes();
+    assertThat(warnings()).hasSize(1);
+    patch(List.of(ALICE));
+    assertFinishes();
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
+  void aFailureAfterTheLastRebootIsReportedToo() throws Refusal {
+    patch(List.of(BOB));
+    breakTheFirstServer();
+    assertThat(warnings()).singleElement().asString().contains("did not finish bob:");
+  }
+
+  @Test
+  void aCanceledJobIsNoFailure() throws Refusal {
+    patch(List.of(BOB));
+    servers.run(JobAction.WAIT_FOR_NODE);
+    leader.cancel(false);
+    servers.run();
+    assertThat(servers.job().state()).isEqualTo(JobState.CANCELED);
+    assertThat(warnings()).isEmpty();
+  }
+
   private List<String> patch(List<NodeName> nodes) throws Refusal {
     return servers
         .start(new VolumeRequest.PatchServers(nodes, PatchDetail.PatchMode.UPDATE))
@@ -101,5 +136,11 @@ final class PatchJobsTest {
   private void assertFinishes() {
     servers.run();
     assertThat(servers.job().state()).isEqualTo(JobState.DONE);
+  }
+
+  private List<String> warnings() {
+    return PatchFailed.find(leader.record, leader.context().definitions()).stream()
+        .map(StatusProblem::text)
+        .toList();
   }
 }

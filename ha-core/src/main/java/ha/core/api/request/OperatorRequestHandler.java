@@ -25,6 +25,7 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
+import ha.vm.reboot.PatchFailed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -312,6 +313,12 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       entries.add(
           new LedgerEntry.FailuresCleared(
               situation.at(), new ResourceId(id), o.node(), author, o.reason()));
+    }
+    if (o.resource().isEmpty()) {
+      List<NodeName> nodes = o.node().map(List::of).orElseGet(definitions::servers);
+      if (entries.addAll(PatchFailed.clear(situation.record(), nodes, situation.at(), author))) {
+        ids.add("the patch job");
+      }
     }
     return accepted(
         entries,

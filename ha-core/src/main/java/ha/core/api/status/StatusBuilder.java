@@ -52,6 +52,7 @@ import ha.model.snapshot.Standing;
 import ha.policy.options.QuartzCron;
 import ha.storage.job.ManagedVolumeProblems;
 import ha.vm.job.VmNotApplied;
+import ha.vm.reboot.PatchFailed;
 import ha.vm.snapshot.SnapshotProblems;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -258,6 +259,7 @@ public record StatusBuilder(ApiView situation) {
     }
     all.addAll(SnapshotProblems.of(situation.record(), situation.at()));
     for (Definitions d : situation.definitions().stream().toList()) {
+      all.addAll(PatchFailed.find(situation.record(), d));
       all.addAll(VmNotApplied.find(situation.record(), d));
       all.addAll(WrongVolumes.problems(d, situation.record()));
       all.addAll(GuestProblems.of(d, situation.record(), situation.at()));
