@@ -40,6 +40,7 @@ public class VmCluster {
   public String bridge = "br0";
   public String machineType = "pc-q35-7.2";
   public List<FirmwarePackage> firmwarePackages = List.of(FirmwarePackage.values());
+  public Optional<List<String>> running = Optional.of(List.of());
   public Optional<Long> isoBytes = Optional.empty();
   public List<String> cpuModels = List.of("EPYC", "qemu64");
 
@@ -90,7 +91,9 @@ public class VmCluster {
                     firmwarePackages)),
             List.of(bridge),
             Optional.empty(),
-            isoBytes);
+            isoBytes,
+            new TreeMap<>(),
+            running);
     return leader.submit(
         request, dryRun, List.of(host(ALICE, "192.168.9.1", host), host(BOB, "192.168.9.2", host)));
   }

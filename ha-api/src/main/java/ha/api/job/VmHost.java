@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param image the result for the image, on the node that has it
  * @param isoBytes the size of the installation medium, if the node has that file
  * @param images the results for {@link VmQuery#images}, by disk
+ * @param running the names of all running guests; absent if unknown
  */
 public record VmHost(
     HypervisorType hypervisor,
@@ -29,7 +30,8 @@ public record VmHost(
     List<String> bridges,
     Optional<InspectedImage> image,
     Optional<Long> isoBytes,
-    SortedMap<String, InspectedImage> images) {
+    SortedMap<String, InspectedImage> images,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> running) {
   /** A report with at most one image. */
   public VmHost(
       HypervisorType hypervisor,
@@ -39,7 +41,16 @@ public record VmHost(
       List<String> bridges,
       Optional<InspectedImage> image,
       Optional<Long> isoBytes) {
-    this(hypervisor, missingPackages, problem, facts, bridges, image, isoBytes, new TreeMap<>());
+    this(
+        hypervisor,
+        missingPackages,
+        problem,
+        facts,
+        bridges,
+        image,
+        isoBytes,
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   public VmHost {

@@ -402,6 +402,12 @@ public sealed interface VolumeRequest {
     public PatchServers {
       nodes = List.copyOf(nodes);
     }
+
+    @Override
+    public Optional<VmHost.VmQuery> vmQuery() {
+      return Optional.of(
+          new VmHost.VmQuery(Optional.empty(), Optional.empty(), Optional.empty(), false));
+    }
   }
 
   /**

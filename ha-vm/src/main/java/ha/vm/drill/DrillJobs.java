@@ -32,6 +32,7 @@ import ha.vm.job.VmResource;
 import ha.vm.plan.VmHosts;
 import ha.vm.reboot.ClusterRedundancy;
 import ha.vm.reboot.ServerWaits;
+import ha.vm.reboot.UnmanagedVms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -117,7 +118,7 @@ public record DrillJobs(JobDraft draft) {
     } else {
       skipped.add("Backups are not tested, because no repository is set up.");
     }
-    for (NodeName node : mayPowerOff(request, skipped) ? nodes : List.<NodeName>of()) {
+    for (NodeName node : mayPowerOff(nodes, request, skipped) ? nodes : List.<NodeName>of()) {
       add.accept(JobAction.DRILL_CRASH, node);
       List<String> links =
           Objects.requireNonNull(draft.context().definitions().nodes().get(node)).links();
@@ -139,8 +140,14 @@ public record DrillJobs(JobDraft draft) {
     return tests;
   }
 
-  private boolean mayPowerOff(RunDrill request, List<String> skipped) {
-    List<ResourceId> others = running(draft.context());
+  private boolean mayPowerOff(List<NodeName> nodes, RunDrill request, List<String> skipped) {
+    List<String> others = new ArrayList<>();
+    running(draft.context()).forEach(id -> others.add(id.value()));
+    for (NodeName node : nodes) {
+      UnmanagedVms unmanaged = UnmanagedVms.on(node, draft);
+      unmanaged.names().ifPresent(others::addAll);
+      unmanaged.warning().filter(_ -> request.powerOff()).ifPresent(draft.warnings::add);
+    }
     if (!others.isEmpty() && !request.acceptRisk()) {
       skipped.add(
           "Crashes, fencing and cables are not tested, because that would endanger "

@@ -45,6 +45,10 @@ public record LibvirtTools(StorageTools tools) {
         firmwarePackages());
   }
 
+  List<String> running() throws IOException, InterruptedException {
+    return tools.query(VIRSH.activeNames());
+  }
+
   private List<FirmwarePackage> firmwarePackages() throws IOException, InterruptedException {
     List<FirmwarePackage> installed = new ArrayList<>();
     for (FirmwarePackage candidate : FirmwarePackage.values()) {

@@ -66,7 +66,20 @@ public record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) 
             ? Optional.of(new ImageTools(tools, image.get()).inspectForVm())
             : Optional.empty(),
         isoBytes(type),
-        missing.isEmpty() ? images() : new TreeMap<>());
+        missing.isEmpty() ? images() : new TreeMap<>(),
+        dom0 ? facts.map(HypervisorFacts::domains) : runningInLibvirt());
+  }
+
+  /** Emulated guests also run on a host without KVM. */
+  private Optional<List<String>> runningInLibvirt() throws InterruptedException {
+    try {
+      return Optional.of(
+          tools.host().hasProgram(LibvirtDriver.PROGRAM)
+              ? new LibvirtTools(tools).running()
+              : List.of());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   private static VmHost onlyProblem(HypervisorType type, Optional<String> problem) {

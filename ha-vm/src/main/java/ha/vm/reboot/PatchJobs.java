@@ -30,7 +30,6 @@ public record PatchJobs(JobDraft draft) {
               .storedAs(JobKind.PATCH)
               .since(
                   Formats.SERVER_MAINTENANCE, ApiError.upgradeRequired("servers cannot be patched"))
-              .queriesHostsIf(_ -> false)
               .changes(ServerWaits.LOCK)
               .handledBy(ServerWaits.HANDLERS, DrainSteps.HANDLERS, RebootSteps.HANDLERS)
               .whenEnded(ServerWaits::liftMoves)
@@ -55,6 +54,7 @@ public record PatchJobs(JobDraft draft) {
             "These resources are not VMs, and stop or restart when %s goes down: %s."
                 .formatted(node, Phrases.list(departure.interrupted())));
       }
+      UnmanagedVms.on(node, draft).warning().ifPresent(draft.warnings::add);
       job.add(steps(node, request.mode()));
     }
     if (request.mode() != PatchMode.RETIRE) {

@@ -17,6 +17,7 @@ import ha.model.job.JobAction;
 import ha.model.job.JobState;
 import ha.vm.reboot.ServerJobFixture;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,15 @@ final class DrillJobsTest {
     assertThat(servers.detail().skipped()).anyMatch(reason -> reason.contains(resource));
     assertThat(servers.run()).doesNotContainAnyElementsOf(DANGEROUS);
     assertThat(servers.job().state()).isEqualTo(JobState.DONE);
+  }
+
+  @Test
+  void aVmOutsideTheClusterLeavesOnlyTheHarmlessTests() throws Refusal {
+    servers.cluster.stop(WEB);
+    servers.cluster.running = Optional.of(List.of("payroll"));
+    assertThat(servers.start(ServerJobFixture.drill(true, false)).warnings())
+        .anyMatch(warning -> warning.contains("payroll"));
+    assertThat(servers.run()).doesNotContainAnyElementsOf(DANGEROUS);
   }
 
   @Test

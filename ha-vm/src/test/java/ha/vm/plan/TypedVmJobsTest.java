@@ -527,6 +527,7 @@ final class TypedVmJobsTest {
         List.of("br0"),
         Optional.empty(),
         Optional.empty(),
-        new TreeMap<>(Map.of("root", new InspectedImage(3 * GIB, imageObstacle))));
+        new TreeMap<>(Map.of("root", new InspectedImage(3 * GIB, imageObstacle))),
+        Optional.empty());
   }
 }

@@ -119,6 +119,22 @@ final class PatchJobsTest {
     assertThat(warnings()).isEmpty();
   }
 
+  @Test
+  void thePreviewNamesTheVmsThatTheClusterDoesNotManage() throws Refusal {
+    servers.cluster.running = Optional.of(List.of("web", "payroll"));
+    assertThat(patch(List.of(BOB)))
+        .filteredOn(text -> text.contains("payroll"))
+        .singleElement()
+        .asString()
+        .endsWith("bob goes down: payroll.");
+  }
+
+  @Test
+  void aServerThatCannotListItsVmsCanStillBePatched() throws Refusal {
+    servers.cluster.running = Optional.empty();
+    assertThat(patch(List.of(BOB))).anyMatch(text -> text.contains("bob could not list"));
+  }
+
   private List<String> patch(List<NodeName> nodes) throws Refusal {
     return servers
         .start(new VolumeRequest.PatchServers(nodes, PatchDetail.PatchMode.UPDATE))

@@ -76,7 +76,7 @@ public final class PatchCommand implements Callable<Integer> {
             "This "
                 + verb
                 + String.join(", and then ", order.stream().map(NodeName::value).toList())
-                + ". The VMs keep running, but cannot fail over to a server that is down."
+                + ". The cluster's VMs keep running, but cannot fail over to a server that is down."
                 + (order.contains(here)
                     ? " When "
                         + here
