@@ -57,6 +57,12 @@ public record PatchJobs(JobDraft draft) {
       UnmanagedVms.on(node, draft).warning().ifPresent(draft.warnings::add);
       job.add(steps(node, request.mode()));
     }
+    if (request.mode() == PatchMode.UPDATE) {
+      draft.warnings.add(
+          "If a package source has a newer version of ha, the updates install it, and a downgrade"
+              + " may become impossible. To check that version first, follow"
+              + " docs/guides/operations/upgrade.md.");
+    }
     if (request.mode() != PatchMode.RETIRE) {
       job.byLeader(
           JobAction.RETURN_VMS, JobAction.WAIT_FOR_MIGRATIONS, JobAction.WAIT_UNTIL_RETURNED);

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class PatchJobsTest {
@@ -133,6 +134,14 @@ final class PatchJobsTest {
   void aServerThatCannotListItsVmsCanStillBePatched() throws Refusal {
     servers.cluster.running = Optional.empty();
     assertThat(patch(List.of(BOB))).anyMatch(text -> text.contains("bob could not list"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void onlyAnUpdateWarnsAboutTheClustersOwnPackage(PatchDetail.PatchMode mode) throws Refusal {
+    assertThat(servers.start(new VolumeRequest.PatchServers(List.of(BOB), mode)).warnings())
+        .filteredOn(text -> text.contains("newer version of ha"))
+        .hasSize(mode == PatchDetail.PatchMode.UPDATE ? 1 : 0);
   }
 
   private List<String> patch(List<NodeName> nodes) throws Refusal {
