@@ -141,7 +141,9 @@ final class RecordedPlansTest {
     return switch (kind) {
       case CREATE -> newVolume();
       case PATCH ->
-          upgraded(new VolumeRequest.PatchServers(List.of(), PatchDetail.PatchMode.UPDATE));
+          upgraded(
+              new VolumeRequest.PatchServers(
+                  List.of(TestLeader.ALICE, BOB), PatchDetail.PatchMode.UPDATE));
       case DRILL -> upgraded(drill());
       case RENAME_VM -> {
         cluster.stop(WEB);

@@ -6,6 +6,7 @@ import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VolumeRequest;
 import ha.model.Formats;
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobPlan;
@@ -101,6 +102,11 @@ public final class JobDraft {
   /** See {@link Job#isAutomatic}. */
   public boolean isAutomatic() {
     return author.startsWith(Job.DAEMON);
+  }
+
+  /** True if the request arrived at this node. The daemon appends its name to every author. */
+  public boolean wasReceivedBy(NodeName node) {
+    return author.endsWith("@" + node);
   }
 
   public boolean isDryRun() {

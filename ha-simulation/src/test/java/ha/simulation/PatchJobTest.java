@@ -59,10 +59,13 @@ final class PatchJobTest {
             .filter(one -> one.instance("web").isActive())
             .findFirst()
             .orElseThrow();
+    NodeName receiver = cluster.record().leader().orElseThrow();
     VolumeJobsTest.start(cluster, PATCH);
 
     assertThat(VmJobsTest.ended(cluster).cause()).isEmpty();
-    assertThat(rebooted).isEqualTo(cluster.leader().definitions().servers());
+    assertThat(rebooted)
+        .containsExactlyInAnyOrderElementsOf(cluster.leader().definitions().servers())
+        .endsWith(receiver);
     assertThat(home.instance("web").isActive()).isTrue();
     assertThat(cluster.record().outages().ended()).noneMatch(outage -> outage.service().equals(VM));
     assertThat(cluster.record().overrides()).isEmpty();

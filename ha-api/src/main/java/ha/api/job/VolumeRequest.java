@@ -396,7 +396,8 @@ public sealed interface VolumeRequest {
   record SyncImage(String name, NodeName node, boolean present) implements ImageRequest {}
 
   /**
-   * Takes these servers down in this order, or all servers if the list is empty. It needs format 9.
+   * Takes these servers down in this order. An empty list means all servers, and the one that
+   * receives the request is last. It needs format 9.
    */
   record PatchServers(List<NodeName> nodes, PatchDetail.PatchMode mode) implements VolumeRequest {
     public PatchServers {

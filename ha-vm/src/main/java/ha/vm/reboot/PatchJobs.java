@@ -20,6 +20,7 @@ import ha.model.job.JobStep;
 import ha.model.job.PatchDetail;
 import ha.model.job.PatchDetail.PatchMode;
 import ha.model.vm.VmOperation;
+import java.util.Comparator;
 import java.util.List;
 
 /** Plans the job of {@code hactl patch}. */
@@ -91,7 +92,10 @@ public record PatchJobs(JobDraft draft) {
     if (request.mode() == PatchMode.RETIRE && request.nodes().size() != 1) {
       throw Refusal.invalid("only one server can be retired at a time", "name one server");
     }
-    return request.nodes().isEmpty() ? all : request.nodes().stream().distinct().toList();
+    // The user can follow the job until the last server reboots.
+    return request.nodes().isEmpty()
+        ? all.stream().sorted(Comparator.comparing(draft::wasReceivedBy)).toList()
+        : request.nodes().stream().distinct().toList();
   }
 
   private static List<JobStep> steps(NodeName node, PatchMode mode) {

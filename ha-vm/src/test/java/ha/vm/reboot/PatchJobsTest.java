@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -142,6 +143,14 @@ final class PatchJobsTest {
     assertThat(servers.start(new VolumeRequest.PatchServers(List.of(BOB), mode)).warnings())
         .filteredOn(text -> text.contains("newer version of ha"))
         .hasSize(mode == PatchDetail.PatchMode.UPDATE ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"root@alice, 'patch bob, alice'", "ann@bob, 'patch alice, bob'"})
+  void theUsersOwnServerIsLast(String author, String title) throws Refusal {
+    leader.author = author;
+    patch(List.of());
+    assertThat(servers.job().plan().title()).isEqualTo(title);
   }
 
   private List<String> patch(List<NodeName> nodes) throws Refusal {

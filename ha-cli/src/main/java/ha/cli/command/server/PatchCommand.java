@@ -1,5 +1,6 @@
 package ha.cli.command.server;
 
+import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.VolumeRequest;
 import ha.cli.Context;
 import ha.cli.Session;
@@ -7,9 +8,9 @@ import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
 import ha.model.NodeName;
+import ha.model.job.PatchDetail;
 import ha.model.job.PatchDetail.PatchMode;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -59,28 +60,23 @@ public final class PatchCommand implements Callable<Integer> {
           "--update and --manual cannot be used together",
           "with --manual, install the updates yourself");
     }
-    Session session = new Session(context);
-    NodeName here = session.here();
-    List<NodeName> order =
-        nodes.isEmpty()
-            ? session.definitions().servers().stream()
-                .sorted(Comparator.comparing(here::equals))
-                .toList()
-            : nodes;
     PatchMode mode = update ? PatchMode.UPDATE : manual ? PatchMode.MANUAL : PatchMode.REBOOT;
-    String verb = update ? "updates and reboots " : manual ? "drains " : "reboots ";
     return new JobStarter(context, options)
-        .runConfirmed(
-            new VolumeRequest.PatchServers(order, mode),
-            "Continue?",
-            "This "
-                + verb
-                + String.join(", and then ", order.stream().map(NodeName::value).toList())
-                + ". The cluster's VMs keep running, but cannot fail over to a server that is down."
-                + (order.contains(here)
-                    ? " When "
-                        + here
-                        + " goes down, follow the job on another server with: hactl jobs"
-                    : ""));
+        .runConfirmed(new VolumeRequest.PatchServers(nodes, mode), "Continue?", this::consequences);
+  }
+
+  private List<String> consequences(JobAnswer preview) {
+    List<NodeName> order =
+        preview.job().flatMap(job -> job.plan().detail(PatchDetail.class)).orElseThrow().nodes();
+    NodeName here = new Session(context).here();
+    String verb = update ? "updates and reboots " : manual ? "drains " : "reboots ";
+    return List.of(
+        "This "
+            + verb
+            + String.join(", and then ", order.stream().map(NodeName::value).toList())
+            + ". The cluster's VMs keep running, but cannot fail over to a server that is down."
+            + (order.contains(here)
+                ? " When " + here + " goes down, follow the job on another server with: hactl jobs"
+                : ""));
   }
 }

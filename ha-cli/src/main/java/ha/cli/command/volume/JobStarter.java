@@ -24,6 +24,7 @@ import ha.model.volume.ManagedVolume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a job, or shows what it would do, and follows it to its end. */
@@ -87,9 +88,16 @@ public record JobStarter(Context context, JobOptions options) {
    * @param consequences shown before the warnings of the dry run
    */
   public int runConfirmed(VolumeRequest request, String question, String... consequences) {
+    return runConfirmed(request, question, _ -> List.of(consequences));
+  }
+
+  /** For consequences that depend on the plan of the dry run. */
+  public int runConfirmed(
+      VolumeRequest request, String question, Function<JobAnswer, List<String>> consequences) {
     if (!options.dryRun && !options.yes) {
-      List<String> all = new ArrayList<>(List.of(consequences));
-      all.addAll(send(request, true).warnings());
+      JobAnswer preview = send(request, true);
+      List<String> all = new ArrayList<>(consequences.apply(preview));
+      all.addAll(preview.warnings());
       new Consent(context, false).ask(all, question);
     }
     return run(request);
