@@ -25,6 +25,7 @@ import ha.api.NodeStatus.FenceDeviceStatus;
 import ha.api.Queries;
 import ha.api.RequestError;
 import ha.api.StatusProblem;
+import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -187,6 +188,19 @@ class DoctorTest extends CommandTest {
   void healthyClusterIsOneLine() {
     assertThat(doctor().out()).isEqualTo("OK: cluster shop: no findings; 2 of 2 nodes checked\n");
     exitsWith(0, 0);
+  }
+
+  @Test
+  void aMissingAlertRecipientIsOnlyAdvice() {
+    String code = "alert-recipient-missing";
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(), List.of()));
+    assertThat(doctor().out()).doesNotContain(code);
+    yaml += "vms: {web: {disks: {root: {size: 1G}}}}\n";
+    assertThat(doctor().out()).startsWith("OK:").contains("Advice", code);
+    exitsWith(0, 0);
+    assertThat(doctor("--ignore", code).out()).doesNotContain(code);
+    yaml += "alerts: {ops: {mail: ops@example.org}}\n";
+    assertThat(doctor().out()).startsWith("OK:").doesNotContain(code);
   }
 
   @Test

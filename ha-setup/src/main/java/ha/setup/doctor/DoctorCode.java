@@ -8,6 +8,7 @@ import ha.model.message.Coded;
  * configuration.
  */
 public enum DoctorCode implements Coded {
+  ALERT_RECIPIENT_MISSING,
   BACKUP_MISSING,
   BACKUP_OUTDATED,
   BACKUP_ROUND_TOO_LONG,

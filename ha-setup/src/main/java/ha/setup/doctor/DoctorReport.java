@@ -29,6 +29,7 @@ import java.util.Optional;
  * @param ignored the findings that do not affect the state
  * @param whatIf the effects of single failures; they do not affect the state
  * @param backups for information; their problems are among the findings
+ * @param advice recommendations, which do not affect the state
  */
 public record DoctorReport(
     DoctorState state,
@@ -38,7 +39,8 @@ public record DoctorReport(
     List<DoctorFinding> ignored,
     List<FailurePrediction> whatIf,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupHealth> backups,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DurationEstimate> estimates) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DurationEstimate> estimates,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DoctorFinding> advice) {
   private static final int MAX_CODES_IN_SUMMARY = 3;
 
   /** The states of a Nagios plugin. */
@@ -103,7 +105,10 @@ public record DoctorReport(
         ignored,
         whatIf,
         facts.status().backups(),
-        sizes.map(SizeDiagnosis::estimates).orElse(List.of()));
+        sizes.map(SizeDiagnosis::estimates).orElse(List.of()),
+        sizes.flatMap(known -> missingRecipient(known.definitions())).stream()
+            .filter(advice -> !ignore.contains(advice.code()))
+            .toList());
   }
 
   /** The report if the local daemon did not provide the status. */
@@ -115,6 +120,7 @@ public record DoctorReport(
         DoctorState.UNKNOWN + ": " + finding.text(),
         List.of(),
         List.of(finding),
+        List.of(),
         List.of(),
         List.of(),
         List.of(),
@@ -159,5 +165,16 @@ public record DoctorReport(
             DoctorFinding.warning(
                 DoctorCode.VM_OPEN_TO_NETWORK, text, Fix.advice(OpenListeners.FIX)))
         .toList();
+  }
+
+  private static Optional<DoctorFinding> missingRecipient(Definitions definitions) {
+    if (!definitions.alerts().isEmpty() || ConfiguredVm.all(definitions).isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        DoctorFinding.warning(
+            DoctorCode.ALERT_RECIPIENT_MISSING,
+            "the cluster has VMs but no alert recipient, so it notifies nobody of a failure",
+            Fix.hactl("config", "edit").after("add a recipient under 'alerts'")));
   }
 }

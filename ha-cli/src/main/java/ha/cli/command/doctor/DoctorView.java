@@ -43,6 +43,7 @@ final class DoctorView {
           report.findings().stream().filter(f -> f.severity() == grade).toList(),
           report.checked());
     }
+    section(page, "Advice", report.advice(), report.checked());
     if (withIgnored) {
       section(page, "Ignored", report.ignored(), report.checked());
     }
