@@ -83,8 +83,8 @@ public interface UsageMessages {
    * @param unanswered the online servers that did not answer
    * @param spareMemoryBytes the memory of the largest new VM with which all running VMs would still
    *     fit after the loss of any server; negative if they do not fit now, and absent if unknown
-   * @param spareDiskBytes the free space that two servers have in one volume group each; absent if
-   *     unknown
+   * @param spareDiskBytes the largest disk of a new VM that fits on two servers, beside the space
+   *     for backups; absent if unknown
    */
   record ClusterUsage(
       List<NodeUsage> servers,

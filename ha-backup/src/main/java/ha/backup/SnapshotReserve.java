@@ -4,28 +4,20 @@ import ha.api.Refusal;
 import ha.api.VolumeError;
 import ha.api.job.HostInventory;
 import ha.jobs.JobDraft;
-import ha.model.NodeName;
 import ha.model.Sizes;
-import ha.model.backup.BackupSettings;
-import ha.model.backup.BackupSubject;
 import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
-import ha.model.job.VmTarget;
+import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
-import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
-import ha.model.volume.SnapshotSpec;
-import ha.storage.plan.KnownVolumes;
 import ha.storage.plan.Preflight;
+import ha.vm.usage.ReservedSpace;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Keeps space for one snapshot free in each volume group. One is enough, because backups run one at
@@ -47,6 +39,10 @@ public record SnapshotReserve(Preflight preflight, JobPlan plan) {
    * @return a warning for each volume group in which a snapshot would no longer fit
    */
   private List<String> check() throws Refusal {
+    ClusterRecord record = preflight.context().record();
+    ReservedSpace space =
+        ReservedSpace.of(preflight.context().definitions(), record.volumes(), record.vms())
+            .after(plan);
     List<String> warnings = new ArrayList<>();
     for (HostInventory host : preflight.submission().hosts()) {
       for (var taken : bytesTaken(host).entrySet()) {
@@ -55,8 +51,8 @@ public record SnapshotReserve(Preflight preflight, JobPlan plan) {
         String remainder =
             "volume group '%s' on %s will have %s free"
                 .formatted(group, host.node(), Sizes.rounded(free));
-        long forBackups = reserve(host.node(), group, this::isBackedUp);
-        long forSnapshots = Math.max(forBackups, reserve(host.node(), group, this::belongsToVm));
+        long forBackups = space.forBackups(host.node(), group);
+        long forSnapshots = Math.max(forBackups, space.forVms(host.node(), group));
         if (free < forBackups && REFUSABLE.contains(plan.kind())) {
           throw new Refusal(
               VolumeError.VOLUME_GROUP_FULL,
@@ -111,38 +107,5 @@ public record SnapshotReserve(Preflight preflight, JobPlan plan) {
         .map(HostInventory.VolumeGroup::freeBytes)
         .or(() -> host.disk().map(HostInventory.InspectedDisk::bytes))
         .orElse(0L);
-  }
-
-  private long reserve(NodeName node, String group, Predicate<ManagedVolume> selected) {
-    return Stream.concat(plan.volumes().stream(), preflight.context().record().volumes().stream())
-        .filter(selected)
-        .mapToLong(volume ->
-            volume.disks().stream()
-                .filter(disk ->
-                    disk.on(node).filter(own -> own.volumeGroup().equals(group)).isPresent())
-                .mapToLong(disk -> SnapshotSpec.reserveBytes(disk.backingBytes()))
-                .sum())
-        .max()
-        .orElse(0);
-  }
-
-  private boolean belongsToVm(ManagedVolume volume) {
-    return vmOf(volume).isPresent();
-  }
-
-  private boolean isBackedUp(ManagedVolume volume) {
-    Optional<BackupSubject> subject =
-        vmOf(volume)
-            .map(BackupSubject::of)
-            .or(() -> volume.fileSystem().map(_ -> BackupSubject.of(volume)));
-    Optional<BackupSettings> settings = preflight.context().definitions().backup();
-    return subject.isPresent() && settings.isPresent() && settings.get().includes(subject.get());
-  }
-
-  private Optional<VmRecord> vmOf(ManagedVolume volume) {
-    return plan.target()
-        .flatMap(VmTarget::record)
-        .filter(vm -> vm.volumeId().equals(volume.id()))
-        .or(() -> KnownVolumes.vmOn(volume, preflight.context()));
   }
 }

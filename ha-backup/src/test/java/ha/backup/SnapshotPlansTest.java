@@ -17,10 +17,13 @@ import ha.model.job.JobState;
 import ha.model.job.SnapshotFindings.SnapshotCreated;
 import ha.model.volume.VolumeSnapshot.SnapshotDisk;
 import ha.vm.VmCluster;
+import ha.vm.usage.ReservedSpace;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The space that {@link SnapshotReserve} keeps free. */
 final class SnapshotPlansTest {
@@ -82,6 +85,25 @@ final class SnapshotPlansTest {
     assertRefused(create, "the backups need 49");
     leader.configure(yaml + backup.replace("}", ", exclude: [db]}"));
     assertThat(cluster.submit(create, true).warnings()).anyMatch(text -> text.contains("need 49"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "backup: {repository: /mnt/nas}\n"})
+  void theOverviewOffersTheLargestDiskThatIsAccepted(String backup) throws Refusal {
+    String yaml = leader.yaml();
+    leader.configure(yaml + backup);
+    ReservedSpace space =
+        ReservedSpace.of(
+            leader.context().definitions(), leader.record.volumes(), leader.record.vms());
+    long offered = space.largestDiskBytes(TestLeader.BOB, "vg0", 500 * GIB) / GIB;
+    ApplyVm create = new ApplyVm(new ResourceId("db"), Optional.empty(), false);
+    leader.configure(yaml + "  db: {disks: {root: {size: " + offered + "G}}}\n" + backup);
+    assertThat(cluster.submit(create, true).job()).isPresent();
+    leader.configure(yaml + "  db: {disks: {root: {size: " + (offered + 1) + "G}}}\n" + backup);
+    assertRefused(create, "volume group 'vg0'");
+    // The snapshot of web needs a little more than 6 GiB.
+    assertThat(space.largestDiskBytes(TestLeader.BOB, "vg0", 10 * GIB) / GIB)
+        .isEqualTo(backup.isEmpty() ? 9 : 3);
   }
 
   private void assertRefused(VolumeRequest request, String message) {

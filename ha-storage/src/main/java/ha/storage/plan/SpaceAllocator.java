@@ -48,7 +48,7 @@ public final class SpaceAllocator {
    * The size of a backing device: DRBD's metadata needs one bit per 4 KiB, and less than 1 MiB
    * more.
    */
-  static long backingBytes(long usable, long extent) {
+  public static long backingBytes(long usable, long extent) {
     return Math.ceilDiv(usable + usable / 32_000 + MIB, extent) * extent;
   }
 

@@ -2,7 +2,6 @@ package ha.vm.usage;
 
 import ha.api.NodeAttributes;
 import ha.api.ResourceStatus;
-import ha.api.UsageMessages.GroupSpace;
 import ha.api.UsageMessages.NodeUsage;
 import ha.model.NodeName;
 import ha.model.Role;
@@ -44,10 +43,14 @@ record SpareCapacity(List<NodeName> servers) {
   }
 
   /** A new disk needs the same space on two servers. */
-  Optional<Long> disk(List<NodeUsage> usage) {
+  Optional<Long> disk(List<NodeUsage> usage, ReservedSpace reserved) {
     return usage.stream()
         .flatMap(server ->
-            server.volumeGroups().stream().map(GroupSpace::freeBytes).max(Long::compare).stream())
+            server.volumeGroups().stream()
+                .map(group ->
+                    reserved.largestDiskBytes(server.node(), group.name(), group.freeBytes()))
+                .max(Long::compare)
+                .stream())
         .sorted(Comparator.reverseOrder())
         .skip(servers.size() > 1 ? 1 : 0)
         .findFirst();

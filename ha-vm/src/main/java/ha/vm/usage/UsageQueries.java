@@ -14,6 +14,7 @@ import ha.api.UsageMessages.UsageHistory;
 import ha.api.UsageMessages.UsageMark;
 import ha.api.UsageMessages.UsagePoint;
 import ha.api.VmErrors;
+import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.jobs.ClusterApi;
 import ha.model.NodeName;
 import ha.model.message.Fix;
@@ -58,7 +59,19 @@ public final class UsageQueries {
         servers,
         online.stream().filter(node -> !answers.containsKey(node)).toList(),
         spare.memory(cluster.ask(Endpoints.ATTRIBUTES), status.vms()),
-        spare.disk(servers));
+        reservedSpace().flatMap(reserved -> spare.disk(servers, reserved)));
+  }
+
+  /** Empty without a configuration. The load is still reported then. */
+  private Optional<ReservedSpace> reservedSpace() {
+    try {
+      ManagedVolumeList managed = cluster.ask(Endpoints.MANAGED_VOLUMES);
+      return cluster
+          .configuration()
+          .map(all -> ReservedSpace.of(all, managed.volumes(), managed.vms()));
+    } catch (Refusal e) {
+      return Optional.empty();
+    }
   }
 
   /** A viewer's request has a virtual thread, which must not wait for a disk that hangs. */

@@ -1,0 +1,90 @@
+package ha.vm.usage;
+
+import ha.model.NodeName;
+import ha.model.backup.BackupSettings;
+import ha.model.backup.BackupSubject;
+import ha.model.definition.Definitions;
+import ha.model.job.JobPlan;
+import ha.model.job.VmTarget;
+import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.SnapshotSpec;
+import ha.storage.plan.SpaceAllocator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The space that the largest snapshot needs in a volume group.
+ *
+ * @param vms those that are configured or planned
+ */
+public record ReservedSpace(
+    Optional<BackupSettings> backup, List<ManagedVolume> volumes, List<VmRecord> vms) {
+  public static ReservedSpace of(
+      Definitions definitions, List<ManagedVolume> volumes, List<VmRecord> recorded) {
+    return new ReservedSpace(
+        definitions.backup(),
+        volumes,
+        recorded.stream().filter(vm -> definitions.vms().containsKey(vm.name())).toList());
+  }
+
+  /** Includes the volumes and the VM of a job. */
+  public ReservedSpace after(JobPlan plan) {
+    return new ReservedSpace(
+        backup,
+        Stream.concat(plan.volumes().stream(), volumes.stream()).toList(),
+        Stream.concat(plan.target().flatMap(VmTarget::record).stream(), vms.stream()).toList());
+  }
+
+  /** The bytes that the configured backups need. */
+  public long forBackups(NodeName node, String group) {
+    return largest(node, group, this::isBackedUp);
+  }
+
+  /** The bytes that a snapshot of any VM needs. */
+  public long forVms(NodeName node, String group) {
+    return largest(node, group, volume -> vmOf(volume).isPresent());
+  }
+
+  /** The largest disk of a new VM that leaves space for the backups, rounded down to whole GiB. */
+  public long largestDiskBytes(NodeName node, String group, long freeBytes) {
+    long others = forBackups(node, group);
+    long size = 0;
+    // A binary search, one bit at a time.
+    for (long step = Long.highestOneBit(freeBytes); step >= 1L << 30; step /= 2) {
+      long backing = SpaceAllocator.backingBytes(size + step, SpaceAllocator.DEFAULT_EXTENT);
+      long own = backup.isPresent() ? SnapshotSpec.reserveBytes(backing) : 0;
+      if (backing + Math.max(others, own) <= freeBytes) {
+        size += step;
+      }
+    }
+    return size;
+  }
+
+  private long largest(NodeName node, String group, Predicate<ManagedVolume> selected) {
+    return volumes.stream()
+        .filter(selected)
+        .mapToLong(volume ->
+            volume.disks().stream()
+                .filter(disk ->
+                    disk.on(node).filter(own -> own.volumeGroup().equals(group)).isPresent())
+                .mapToLong(disk -> SnapshotSpec.reserveBytes(disk.backingBytes()))
+                .sum())
+        .max()
+        .orElse(0);
+  }
+
+  private boolean isBackedUp(ManagedVolume volume) {
+    Optional<BackupSubject> subject =
+        vmOf(volume)
+            .map(BackupSubject::of)
+            .or(() -> volume.fileSystem().map(_ -> BackupSubject.of(volume)));
+    return subject.isPresent() && backup.isPresent() && backup.get().includes(subject.get());
+  }
+
+  private Optional<VmRecord> vmOf(ManagedVolume volume) {
+    return vms.stream().filter(vm -> vm.volumeId().equals(volume.id())).findFirst();
+  }
+}
