@@ -52,6 +52,7 @@ public final class Executor implements AutoCloseable {
       new AtomicReference<>(new PressureReading(Pressure.now(), now()));
 
   private volatile Set<String> vmStorage = Set.of();
+  private volatile Runnable beforeMigration = () -> {};
 
   public Executor(ExecutorSettings settings) {
     this(settings, _ -> {});
@@ -64,6 +65,14 @@ public final class Executor implements AutoCloseable {
     this.beginning = beginning;
     this.settings = settings;
     this.machine = new ExecutorMachine(settings.limit());
+  }
+
+  /**
+   * Sets work that precedes each {@code migrate_to} on the operation's thread. Like a wait in the
+   * queue, it comes before the timeout starts and before the lease is checked.
+   */
+  public void beforeMigration(Runnable work) {
+    beforeMigration = work;
   }
 
   /** Queues an operation. Submit each request only once. */
@@ -333,6 +342,9 @@ public final class Executor implements AutoCloseable {
     }
 
     private void ask(ResourceAgent agent, Operation operation) {
+      if (operation == Operation.MIGRATE_TO) {
+        beforeMigration.run();
+      }
       AgentCall call;
       try {
         AgentCall requested = call(agent, operation, action, term(job), output);

@@ -79,6 +79,16 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
+  void aMigrationIsRefusedIfItsTermEndsDuringThePreparation() {
+    Executor executor = executor(4);
+    executor.beforeMigration(() -> executor.termBegan(new Term(2)));
+    executor.run(request("start", "a"));
+    executor.run(request("migrate_to", "a"));
+    await().until(() -> results.size() == 2);
+    assertThat(finished()).map(end -> end.request().action().operation()).containsExactly("start");
+  }
+
+  @Test
   void operationsAreSerialPerResourceAndParallelAcrossResources() {
     CountDownLatch gate = new CountDownLatch(1);
     agent.on("start a", until(gate));

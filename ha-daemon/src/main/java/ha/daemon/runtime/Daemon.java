@@ -159,6 +159,7 @@ public final class Daemon implements AutoCloseable {
     SecretCalls secrets = new SecretCalls(config.node(), keys, fences, loop::call);
     alerts = new AlertAdapter(config, definitions, failover, loop);
     jobs = new JobAdapter(config, tasks, agents.hostView(), host, agents.attributes(), loop::call);
+    agents.checkBeforeMigrations(jobs.logins());
     hardware = new HardwareAdapter(config.node(), fences, loop, tasks);
     listeners = new Listeners(config, definitions, loop::call);
     List<Object> handlers = new ArrayList<>(List.of(secrets, nodeKeys.keys(), alerts, listeners));
@@ -329,7 +330,7 @@ public final class Daemon implements AutoCloseable {
   void shutDown() {
     LOG.info("stop requested: leaving the cluster");
     try {
-      new DaemonStop(jobs.resyncWait(), tasks, loop::post, systemd::stopping, ended)
+      new DaemonStop(jobs.logins(), jobs.resyncWait(), tasks, loop::post, systemd::stopping, ended)
           .run(agents::shuttingDown);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

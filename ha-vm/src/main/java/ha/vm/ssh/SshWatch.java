@@ -12,6 +12,7 @@ import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.OperatorOverride;
 import ha.model.volume.ManagedVolume;
 import ha.storage.host.ReplicationLinks;
 import ha.storage.host.StorageHost;
@@ -23,17 +24,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks the logins that live migrations from this node need, and has the cluster repair them. */
 public final class SshWatch {
+  private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration INTERVAL = Duration.ofSeconds(30);
 
   /** Each login appears in the other node's log. */
   private static final Duration VALID = Duration.ofMinutes(5);
 
   private static final Duration BETWEEN_REPAIRS = Duration.ofHours(1);
+
+  private static final Duration DURING_REPAIR = Duration.ofSeconds(2);
+
+  /** A login that worked with these {@link SshFiles} of both nodes. */
+  private record LoginProof(MonoTime at, String ownFiles, Optional<String> peerFiles) {}
 
   private record PeerLogin(MigrationSsh.SshEnd own, MigrationSsh.SshEnd peer, Incarnation life) {}
 
@@ -42,34 +57,97 @@ public final class SshWatch {
   private final DaemonTasks tasks;
   private final Predicate<VolumeRequest> start;
   private final Consumer<List<String>> report;
-  private final Map<PeerLogin, MonoTime> validUntil = new HashMap<>();
-  private final Map<PeerLogin, MonoTime> nextRepair = new HashMap<>();
+  private final BiConsumer<String, String> setAttribute;
+  private final PeriodicTask task;
+  private final Set<CountDownLatch> waiting = ConcurrentHashMap.newKeySet();
+  private volatile boolean leaving;
 
-  /** {@code start} returns whether the leader has accepted a job. */
+  // Used by the task.
+  private final Map<PeerLogin, LoginProof> proofs = new HashMap<>();
+  private final Map<PeerLogin, MonoTime> nextRepair = new HashMap<>();
+  private List<CountDownLatch> served = List.of();
+  private String ownFiles = "";
+  private boolean repairStarted;
+
+  /** Schedules the checks. {@code start} returns whether the leader has accepted a job. */
   public SshWatch(
       NodeName self,
       StorageHost host,
       DaemonTasks tasks,
       Predicate<VolumeRequest> start,
-      Consumer<List<String>> report) {
+      Consumer<List<String>> report,
+      BiConsumer<String, String> setAttribute) {
     this.self = self;
     this.host = host;
     this.tasks = tasks;
     this.start = start;
     this.report = report;
-  }
-
-  public void schedule() {
-    PeriodicTask task =
+    this.setAttribute = setAttribute;
+    task =
         tasks.repeatWhile(
             "migration-logins", INTERVAL, TaskScheduler.Urgency.URGENT, this::isNeeded, this::run);
-    tasks.onChange((before, after) -> {
-      if (!isNeeded(after)) {
-        report.accept(List.of());
-      } else if (!before.record().volumes().equals(after.record().volumes())) {
-        task.runSoon();
+    tasks.onChange(this::changed);
+  }
+
+  /**
+   * Checks and repairs the logins before a migration. Returns at the limit, whatever the result,
+   * and immediately if no VM could migrate. Thread-safe.
+   */
+  public void prepare(Supplier<Duration> limit) throws InterruptedException {
+    CountDownLatch done = requestCheck();
+    try {
+      if (done.getCount() > 0 && !done.await(limit.get().toMillis(), TimeUnit.MILLISECONDS)) {
+        LOG.warn(
+            "the check of the SSH login for live migration has not finished; continuing without"
+                + " it");
       }
-    });
+    } finally {
+      waiting.remove(done);
+    }
+  }
+
+  /** Like {@link #prepare}. Later migrations do not wait, because a shutdown has a deadline. */
+  public void prepareToLeave(Supplier<Duration> limit) throws InterruptedException {
+    prepare(limit);
+    leaving = true;
+  }
+
+  CountDownLatch requestCheck() {
+    CountDownLatch done = new CountDownLatch(1);
+    waiting.add(done);
+    if (tasks.current().filter(this::couldMigrate).isPresent()) {
+      task.runSoon();
+    } else {
+      release(done);
+    }
+    return done;
+  }
+
+  private void release(CountDownLatch waiter) {
+    waiting.remove(waiter);
+    waiter.countDown();
+  }
+
+  private void changed(CoreSnapshot before, CoreSnapshot after) {
+    if (!isNeeded(after)) {
+      report.accept(List.of());
+    } else if (!before.record().volumes().equals(after.record().volumes())) {
+      task.runSoon();
+    }
+    if (!waiting.isEmpty() && !couldMigrate(after)) {
+      waiting.forEach(this::release);
+    }
+  }
+
+  private boolean couldMigrate(CoreSnapshot state) {
+    ClusterRecord record = state.record();
+    return isNeeded(state)
+        && OperatorOverride.ClusterShutdown.in(record).isEmpty()
+        && !leaving
+        && record.volumes().stream()
+            .flatMap(volume -> Replica.of(record.attributes(), volume.name(), self).stream())
+            .anyMatch(
+                own -> own.isPrimary() && own.peers().stream().anyMatch(Replica.Peer::isConnected));
   }
 
   private boolean isNeeded(CoreSnapshot state) {
@@ -80,18 +158,52 @@ public final class SshWatch {
   }
 
   private void run(CoreSnapshot state) throws InterruptedException {
-    if (state.record().activeJobs().anyMatch(job -> !SshSteps.LOCK.usedBy().apply(job).isEmpty())) {
-      return;
+    if (state.record().activeJobs().allMatch(job -> SshSteps.LOCK.usedBy().apply(job).isEmpty())) {
+      List<CountDownLatch> waiters = List.copyOf(waiting);
+      if (!served.containsAll(waiters)) {
+        // Each request gets a new check, and at most one repair.
+        proofs.clear();
+        nextRepair.clear();
+      }
+      served = waiters;
+      repairStarted = false;
+      checkAll(state);
+      if (!repairStarted) {
+        waiters.forEach(this::release);
+      }
     }
-    validUntil.values().removeIf(end -> end.before(tasks.now()));
+    if (!waiting.isEmpty()) {
+      task.runAfter(DURING_REPAIR);
+    }
+  }
+
+  private void checkAll(CoreSnapshot state) throws InterruptedException {
+    Map<PeerLogin, ResourceId> logins = logins(state);
+    String files = logins.isEmpty() ? ownFiles : SshFiles.digest(host);
+    if (!files.equals(ownFiles)) {
+      ownFiles = files;
+      setAttribute.accept(SshFiles.ATTRIBUTE, files);
+    }
+    proofs.entrySet().removeIf(one -> !isValid(one.getKey(), one.getValue(), state.record()));
     nextRepair.values().removeIf(end -> end.before(tasks.now()));
     List<String> problems = new ArrayList<>();
-    for (Map.Entry<PeerLogin, ResourceId> login : logins(state).entrySet()) {
-      if (!validUntil.containsKey(login.getKey())) {
+    for (Map.Entry<PeerLogin, ResourceId> login : logins.entrySet()) {
+      if (!proofs.containsKey(login.getKey())) {
         check(login.getKey(), login.getValue(), state.record()).ifPresent(problems::add);
       }
     }
     report.accept(problems);
+  }
+
+  private boolean isValid(PeerLogin login, LoginProof proof, ClusterRecord record) {
+    return !proof.at().plus(VALID).before(tasks.now())
+        && proof.ownFiles().equals(ownFiles)
+        && proof.peerFiles().equals(peerFiles(login, record));
+  }
+
+  private static Optional<String> peerFiles(PeerLogin login, ClusterRecord record) {
+    return Optional.ofNullable(record.attributes().get(login.peer().node()))
+        .map(all -> all.get(SshFiles.ATTRIBUTE));
   }
 
   private Optional<String> check(PeerLogin login, ResourceId volume, ClusterRecord record)
@@ -101,7 +213,7 @@ public final class SshWatch {
                 new StorageTools(host), login.own(), login.peer(), MigrationKeys.SSH_DIRECTORY)
             .loginError();
     if (error.isEmpty()) {
-      validUntil.put(login, tasks.now().plus(VALID));
+      proofs.put(login, new LoginProof(tasks.now(), ownFiles, peerFiles(login, record)));
       nextRepair.remove(login);
       return error;
     }
@@ -109,6 +221,7 @@ public final class SshWatch {
         && !nextRepair.containsKey(login)
         && start.test(new VolumeRequest.SetUpSsh(volume))) {
       nextRepair.put(login, tasks.now().plus(BETWEEN_REPAIRS));
+      repairStarted = true;
       return Optional.empty();
     }
     // A failed link has its own problem.

@@ -37,6 +37,7 @@ import ha.model.yaml.NodeConfig;
 import ha.model.yaml.read.AgentCatalog;
 import ha.policy.whatif.LookAhead;
 import ha.storage.host.LocalStorageHost;
+import ha.vm.ssh.SshWatch;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -204,6 +205,17 @@ public final class AgentAdapter implements AutoCloseable {
   /** Queues a call to the executor. Calls run in order. */
   public void withExecutor(Consumer<Executor> what) {
     requests.execute(() -> what.accept(executor));
+  }
+
+  /** Delays each live migration for at most a minute. */
+  public void checkBeforeMigrations(SshWatch logins) {
+    executor.beforeMigration(() -> {
+      try {
+        logins.prepare(() -> Duration.ofMinutes(1));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   /** A live migration may activate the resource on this node. */

@@ -7,6 +7,7 @@ import ha.model.Formats;
 import ha.model.MonoTime;
 import ha.model.Phrases;
 import ha.vm.reboot.ResyncWait;
+import ha.vm.ssh.SshWatch;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /** Takes a daemon from its stop request to its end, within the time that systemd allows. */
 public record DaemonStop(
+    SshWatch logins,
     ResyncWait resync,
     DaemonTasks tasks,
     Consumer<CoreEvent> loop,
@@ -28,6 +30,9 @@ public record DaemonStop(
   /** {@code shutDownGuests} gets their deadline if there is no more time for migrations. */
   public void run(Consumer<MonoTime> shutDownGuests) throws InterruptedException {
     MonoTime began = tasks.now();
+    // A VM whose migration fails is shut down.
+    logins.prepareToLeave(() ->
+        DaemonUnit.stopDeadline().map(StopDeadline::forLogins).orElse(StopDeadline.MAX_FOR_LOGINS));
     if (!resync.laggingVolumes().isEmpty()) {
       awaitResync(DaemonUnit.stopDeadline().map(limit -> began.plus(limit.forResync())));
     }

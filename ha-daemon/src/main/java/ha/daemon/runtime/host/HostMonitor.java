@@ -71,11 +71,6 @@ public final class HostMonitor implements AutoCloseable {
     found.put(kind, problem);
   }
 
-  /** Sets or removes a node attribute, which the replicated log records. Thread-safe. */
-  public void setAttribute(String name, Optional<String> value) {
-    loop.accept(new CoreEvent.AttributeSet(name, value));
-  }
-
   /** Records the result of the last write to the replicated log; empty on success. Thread-safe. */
   public void ledgerWritten(Optional<IOException> failure) {
     ledger = failure.map(disk::unwritable);

@@ -15,6 +15,8 @@ public record StopDeadline(Duration limit) {
   /** {@code reboot.target} and {@code poweroff.target} are forced after this time. */
   private static final Duration HOST_LIMIT = Duration.ofMinutes(30);
 
+  static final Duration MAX_FOR_LOGINS = Duration.ofMinutes(2);
+
   /**
    * @param stopTimeout the unit's {@code TimeoutStopUSec}, such as "1h 30min" or "infinity"
    * @return empty if nothing limits the stop
@@ -29,6 +31,11 @@ public record StopDeadline(Duration limit) {
     return Stream.concat(own, Stream.of(HOST_LIMIT).filter(_ -> hostShutsDown))
         .min(Comparator.naturalOrder())
         .map(StopDeadline::new);
+  }
+
+  /** 2 of 30 minutes, for the check and the repair of the migration logins. */
+  Duration forLogins() {
+    return Durations.min(MAX_FOR_LOGINS, limit.dividedBy(15));
   }
 
   /** 19 of 30 minutes, so that the last VM can still migrate. */

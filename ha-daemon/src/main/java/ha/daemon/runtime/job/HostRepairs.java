@@ -1,5 +1,6 @@
 package ha.daemon.runtime.job;
 
+import ha.agents.AttributeSink;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
@@ -24,12 +25,16 @@ import java.util.function.Predicate;
 
 /** Runs the tasks that restore what this node's VMs need, and reports what they cannot restore. */
 record HostRepairs(
-    NodeName self, DaemonApi api, HostMonitor monitor, Predicate<VolumeRequest> start)
+    NodeName self,
+    DaemonApi api,
+    HostMonitor monitor,
+    AttributeSink attributes,
+    Predicate<VolumeRequest> start)
     implements VolumeReconciler.ReconcilerRequests {
   private static final int MAX_LENGTH = 400;
 
   void schedule(StorageHost host, DaemonTasks tasks) {
-    DrbdToolCheck.schedule(self, host, tasks, monitor::setAttribute);
+    DrbdToolCheck.schedule(self, host, tasks, attributes::set);
     new VolumeReconciler(
             self,
             host,
@@ -41,7 +46,16 @@ record HostRepairs(
             (record, volume) ->
                 new JobLocks(JobFeatures.ALL, record.jobs()).changer(VolumeJobs.LOCK, volume))
         .schedule();
-    new SshWatch(self, host, tasks, start, this::reportLogins).schedule();
+  }
+
+  SshWatch watchLogins(StorageHost host, DaemonTasks tasks) {
+    return new SshWatch(
+        self,
+        host,
+        tasks,
+        start,
+        this::reportLogins,
+        (name, value) -> attributes.set(name, Optional.of(value)));
   }
 
   @Override

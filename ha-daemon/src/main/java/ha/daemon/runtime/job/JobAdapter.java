@@ -47,6 +47,7 @@ import ha.vm.query.VmQueries;
 import ha.vm.reboot.ResyncWait;
 import ha.vm.snapshot.SnapshotKeeper;
 import ha.vm.snapshot.SnapshotWatch;
+import ha.vm.ssh.SshWatch;
 import ha.vm.usage.GuestAddresses;
 import ha.vm.usage.UsageQueries;
 import ha.vm.usage.UsageWatch;
@@ -75,6 +76,7 @@ public final class JobAdapter
   private final JobThreads threads;
   private final JobRunner runner;
   private final ResyncWait resyncWait;
+  private final SshWatch logins;
   private final SnapshotWatch snapshots;
   private final VmQueries vms;
   private final UsageWatch usage;
@@ -121,14 +123,20 @@ public final class JobAdapter
             this::reportLost);
     new ImageWatch(self, ImageFiles.LOCAL, this::tryToStart).schedule(tasks);
     new LockCleanup(repositories).schedule(self, tasks);
-    new HostRepairs(self, api, monitor, request -> tryToStart(request).isEmpty())
-        .schedule(host, tasks);
+    var repairs =
+        new HostRepairs(self, api, monitor, attributes, request -> tryToStart(request).isEmpty());
+    repairs.schedule(host, tasks);
+    logins = repairs.watchLogins(host, tasks);
     resyncWait = new ResyncWait(self, host, tasks, api);
     vms = new VmQueries(host, definitions, api);
     usage =
         new UsageWatch(
             self, host, config.stateDirectory().resolve("load"), new GuestAddresses(vms, tasks));
     usage.schedule(tasks);
+  }
+
+  public SshWatch logins() {
+    return logins;
   }
 
   public ResyncWait resyncWait() {
