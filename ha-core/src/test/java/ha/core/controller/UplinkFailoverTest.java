@@ -10,6 +10,7 @@ import ha.agents.vm.VmParameters;
 import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.api.Refusal;
+import ha.core.api.status.GuestNetworkFailed;
 import ha.core.api.whatif.FailoverCheck;
 import ha.model.NodeName;
 import ha.model.hardware.SensorReading;
@@ -108,6 +109,10 @@ class UplinkFailoverTest {
       scene.attribute(node, NetworkProbeReport.reachedAttribute("br0"), peer.value());
     }
     assertStays("[guest-network-failed] test packets on br0 no longer pass between alice and bob");
+    assertThat(readiness()).startsWith("failover is not verified: test packets on br0");
+    assertThat(GuestNetworkFailed.problems(scene.cluster.record()))
+        .as("patch day stops only at a warning that names a node")
+        .allMatch(problem -> problem.node().isPresent());
     scene.attribute(BOB, NetworkProbeReport.reachedAttribute("br0"), "");
     assertThat(scene.problems()).doesNotContain("[guest-network-failed]");
   }

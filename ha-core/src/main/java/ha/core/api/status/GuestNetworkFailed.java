@@ -14,7 +14,7 @@ import java.util.List;
 
 /** The test packets on a network of the VMs no longer pass between these nodes. */
 public record GuestNetworkFailed(String network, List<NodeName> nodes) implements ProblemKind {
-  static List<StatusProblem> problems(ClusterRecord record) {
+  public static List<StatusProblem> problems(ClusterRecord record) {
     GuestNetworks networks = new GuestNetworks(record);
     List<StatusProblem> all = new ArrayList<>();
     for (String network : networks.tested()) {
@@ -22,7 +22,9 @@ public record GuestNetworkFailed(String network, List<NodeName> nodes) implement
           instanceof NetworkEvidence.PacketsLost lost) {
         all.add(
             StatusProblem.of(
-                Problem.Severity.WARNING, new GuestNetworkFailed(network, lost.nodes())));
+                Problem.Severity.WARNING,
+                lost.nodes().getLast(),
+                new GuestNetworkFailed(network, lost.nodes())));
       }
     }
     return all;

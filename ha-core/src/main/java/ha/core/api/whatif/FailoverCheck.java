@@ -3,8 +3,10 @@ package ha.core.api.whatif;
 import ha.api.FailoverReadiness;
 import ha.api.FailoverReadiness.PredictedLoss;
 import ha.api.FailoverReadiness.Survival;
+import ha.api.StatusProblem;
 import ha.api.WhatIfAnswer.Fate;
 import ha.api.WhatIfAnswer.ResourceFate;
+import ha.core.api.status.GuestNetworkFailed;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.CurrentState;
 import ha.core.api.view.ForbiddenNodes;
@@ -149,6 +151,11 @@ public final class FailoverCheck {
         return predicted.limitedBy(
             Survival.AT_RISK, outage.service() + " is unreachable: " + outage.why());
       }
+    }
+    // A lost packet does not show which end is faulty.
+    List<StatusProblem> networks = GuestNetworkFailed.problems(view.record());
+    if (!networks.isEmpty()) {
+      return predicted.limitedBy(Survival.UNKNOWN, networks.getFirst().text());
     }
     Set<ResourceId> running = placed(withoutLoss, Role::isActive, _ -> true);
     List<ResourceId> down =
