@@ -4,7 +4,7 @@ import ha.api.Refusal;
 import ha.api.VolumeError;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.job.PatchDetail;
+import ha.model.job.FaultId;
 import ha.model.message.Fix;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ public interface MovePlanner {
   record NodeDeparture(Map<ResourceId, NodeName> targets, List<ResourceId> interrupted) {}
 
   /** A problem that may harm a VM, or prevent its failover. */
-  record ClusterFault(PatchDetail.FaultId id, String text) {}
+  record ClusterFault(FaultId id, String text) {}
 
   /** The current faults, the most serious first. */
   List<ClusterFault> faults();

@@ -8,7 +8,7 @@ import ha.core.api.status.HardwareProblems;
 import ha.jobs.MovePlanner.ClusterFault;
 import ha.model.NodeName;
 import ha.model.event.GuestEvents;
-import ha.model.job.PatchDetail.FaultId;
+import ha.model.job.FaultId;
 import ha.model.message.Code;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;

@@ -12,7 +12,7 @@ import ha.jobs.MovePlanner.ClusterFault;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.backup.BackupSubject;
-import ha.model.job.PatchDetail.FaultId;
+import ha.model.job.FaultId;
 import ha.model.ledger.LedgerEntry;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;

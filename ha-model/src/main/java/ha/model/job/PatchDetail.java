@@ -5,9 +5,7 @@ import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
-import ha.model.message.Code;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -28,13 +26,6 @@ public record PatchDetail(
     homes = FixedMap.copyOf(homes);
     knownFaults = List.copyOf(knownFaults);
   }
-
-  /** Identifies a problem, whichever node leads and wherever the resources run. */
-  public record FaultId(
-      Code code,
-      Optional<ResourceId> resource,
-      Optional<NodeName> node,
-      Optional<String> subject) {}
 
   /** The work on a server once it runs no VM. */
   public enum PatchMode {

@@ -275,14 +275,7 @@ public record StatusBuilder(ApiView situation) {
     situation.diagnosis().problems().stream()
         .filter(problem -> noQuorum.filter(shown -> isSame(shown, problem)).isEmpty())
         .forEach(all::add);
-    situation
-        .programs()
-        .forEach((node, program) ->
-            program
-                .incompatibility()
-                .map(why ->
-                    StatusProblem.of(Severity.ERROR, node, new VersionIncompatible(node, why)))
-                .ifPresent(all::add));
+    addIncompatibleVersions(all);
     if (situation.isShuttingDown()) {
       all.removeIf(problem -> problem.is(PlacementProblems.NoEligibleNode.class));
       all.addFirst(StatusProblem.of(Severity.WARNING, new NodeProblems.ClusterShuttingDown()));
@@ -291,6 +284,17 @@ public record StatusBuilder(ApiView situation) {
     all.replaceAll(this::withSafeFixes);
     all.sort(Comparator.comparing(StatusProblem::severity).reversed());
     return all;
+  }
+
+  private void addIncompatibleVersions(List<StatusProblem> all) {
+    situation
+        .programs()
+        .forEach((node, program) ->
+            program
+                .incompatibility()
+                .map(why ->
+                    StatusProblem.of(Severity.ERROR, node, new VersionIncompatible(node, why)))
+                .ifPresent(all::add));
   }
 
   /** The services that are down, given the result of {@link #problems}. */
