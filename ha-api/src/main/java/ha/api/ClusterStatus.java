@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param down the services that should run and do not; empty from older daemons
  * @param failover absent without a leader, in a one-node cluster, and just after a leader election
  * @param backups empty if no repository is configured
+ * @param protection absent without a leader, and from older daemons
  */
 public record ClusterStatus(
     Instant at,
@@ -53,7 +54,8 @@ public record ClusterStatus(
     Optional<DetectionStatus> detection,
     List<DownService> down,
     Optional<FailoverReadiness> failover,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupHealth> backups) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupHealth> backups,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ClusterProtection> protection) {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     witnesses = List.copyOf(witnesses);

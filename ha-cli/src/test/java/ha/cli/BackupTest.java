@@ -368,7 +368,8 @@ class BackupTest extends CommandTest {
                     Optional.empty(),
                     List.of(),
                     Optional.empty(),
-                    List.of()));
+                    List.of(),
+                    Optional.empty()));
 
     assertThat(run().hactl("status").out())
         .contains("shown when the cluster has formed")

@@ -165,7 +165,8 @@ class DoctorTest extends CommandTest {
                     Optional.empty(),
                     down,
                     failover,
-                    backups));
+                    backups,
+                    Optional.empty()));
   }
 
   private Run doctor(String... options) {

@@ -102,7 +102,8 @@ class DrbdTest extends CommandTest {
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   private static NodeStatus standing(NodeStatus n, Standing standing) {

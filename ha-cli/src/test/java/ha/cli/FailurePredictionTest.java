@@ -170,7 +170,8 @@ class FailurePredictionTest extends CommandTest {
         Optional.empty(),
         List.of(),
         Optional.of(FailoverReadiness.of(losses)),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   private NodeAttributes attributes() {

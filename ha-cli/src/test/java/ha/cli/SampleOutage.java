@@ -48,7 +48,8 @@ final class SampleOutage {
             new DownService(new ResourceId("web-ip"), since, Optional.of(alice), true),
             new DownService(new ResourceId("web-server"), since, Optional.of(alice), false)),
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   private static NodeStatus node(NodeStatus n, Standing standing, Map<String, String> attributes) {

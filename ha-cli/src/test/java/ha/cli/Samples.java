@@ -286,7 +286,8 @@ final class Samples {
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   private static NodeStatus carolInStandby() {
@@ -380,7 +381,8 @@ final class Samples {
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /** Returns a copy in which one node has a different state. */

@@ -128,7 +128,8 @@ class TypedVmResourcesTest extends CommandTest {
             s.detection(),
             List.of(),
             s.failover(),
-            List.of(health)));
+            List.of(health),
+            Optional.empty()));
     assertThat(run().hactl("vm", "list").out())
         .containsPattern("last backup +restore test +disks")
         .contains("30 h ago (overdue)  4 d ago (booted)");

@@ -247,7 +247,8 @@ class VerdictsTest extends CommandTest {
             s.detection(),
             s.down(),
             s.failover(),
-            s.backups()));
+            s.backups(),
+            Optional.empty()));
     daemon()
         .fail(Endpoints.PREVIEW, ApiError.of(RequestError.NO_LEADER, "the cluster has no leader"));
 

@@ -90,7 +90,8 @@ public final class StatusLookup {
         status.detection(),
         status.down().stream().filter(down -> down.node().map(node::equals).orElse(true)).toList(),
         status.failover(),
-        status.backups());
+        status.backups(),
+        Optional.empty());
   }
 
   /** The missing quorum concerns every node, whichever one is waited for. */

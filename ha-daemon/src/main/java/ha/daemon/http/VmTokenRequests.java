@@ -104,6 +104,7 @@ record VmTokenRequests(ListenerBackend backend, HttpCaller caller, List<Resource
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 }

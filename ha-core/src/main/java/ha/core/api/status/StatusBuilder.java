@@ -96,7 +96,8 @@ public record StatusBuilder(ApiView situation) {
         definitions.map(this::detection),
         down(problems),
         failover.filter(_ -> !situation.isShuttingDown()),
-        backups().map(BackupAssessment::health).orElse(List.of()));
+        backups().map(BackupAssessment::health).orElse(List.of()),
+        Optional.empty());
   }
 
   private Optional<BackupAssessment> backups() {

@@ -150,7 +150,8 @@ final class ClusterFactsTest {
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   @Test

@@ -1,0 +1,21 @@
+package ha.api;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The answer to one question about a VM.
+ *
+ * @param checked the time (UTC) of the oldest evidence for a yes; otherwise absent
+ * @param reasons the faults for a no, or the missing evidence; empty for a yes
+ */
+public record VerdictAnswer(
+    VerdictQuestion question,
+    VerdictResult result,
+    Optional<Instant> checked,
+    List<VerdictReason> reasons) {
+  public VerdictAnswer {
+    reasons = List.copyOf(reasons);
+  }
+}
