@@ -86,5 +86,8 @@ public final class Formats {
   /** From this format on, a token may be limited to named VMs. */
   public static final int VM_TOKENS = 9;
 
+  /** From this format on, the cluster may rehearse a failover. */
+  public static final int REHEARSALS = 10;
+
   private Formats() {}
 }

@@ -17,7 +17,7 @@ public record Build(String version, int needs, int knows) {
    * The latest format. Format 1 added {@code FormatRaised}; {@link ha.model.Formats} lists the
    * rest.
    */
-  public static final int NEWEST = 9;
+  public static final int NEWEST = 10;
 
   private static final int OLDEST = 0;
 
