@@ -41,6 +41,9 @@ final class AlertSender {
   /** Limits the load on a recipient that rejects everything. */
   private static final int MAX_REJECTIONS = 50;
 
+  /** Each recorded delivery is a log entry. */
+  private static final Duration BETWEEN_RECORDS = Duration.ofHours(1);
+
   private final String name;
   private final AlertDefinition definition;
   private final Transport transport;
@@ -56,6 +59,7 @@ final class AlertSender {
   private int relays;
   private Optional<Thread> inProgress = Optional.empty();
   private Optional<Instant> delivered = Optional.empty();
+  private Instant recorded = Instant.MIN;
   private Optional<DeliveryFailure> trouble = Optional.empty();
   private boolean dismissed;
 
@@ -315,13 +319,25 @@ final class AlertSender {
       return Optional.of(DeliveryException.refused("internal error in the daemon; see its log"));
     }
     synchronized (this) {
-      delivered = Optional.of(context.wall().instant());
+      recordDelivery(context.wall().instant());
       if (trouble.isPresent()) {
         LOG.info("alert delivery to {} works again", name);
         troubled(Optional.empty());
       }
     }
     return Optional.empty();
+  }
+
+  private void recordDelivery(Instant now) {
+    delivered = Optional.of(now);
+    if (!dismissed && (now.isBefore(recorded) || now.isAfter(recorded.plus(BETWEEN_RECORDS)))) {
+      recorded = now;
+      context
+          .attributes()
+          .accept(
+              AlertFailures.deliveryAttribute(name),
+              Optional.of(AlertFailures.writeDelivery(now, definition)));
+    }
   }
 
   private void troubled(Optional<DeliveryFailure> now) {

@@ -6,6 +6,7 @@ import ha.api.Queries;
 import ha.api.QueryString;
 import ha.api.StatusProblem;
 import ha.core.api.Routes;
+import ha.core.api.status.AlertFailures;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
 import ha.core.controller.event.CoreEffect;
@@ -53,6 +54,7 @@ final class AlertScene implements AutoCloseable {
 
   final List<AlertMessage> offered = new CopyOnWriteArrayList<>();
   final Map<NodeName, String> failing = new ConcurrentHashMap<>();
+  final List<LedgerEntry> recordedDeliveries = new CopyOnWriteArrayList<>();
 
   /** Whether the recipient accepts a message from a node. */
   volatile BiPredicate<NodeName, AlertMessage> takes = (_, _) -> true;
@@ -121,7 +123,7 @@ final class AlertScene implements AutoCloseable {
         new AlertSender.Context(
             new AlertStore(directory.resolve(node.value())),
             new AlertPeers(node, this::call),
-            (_, why) -> failing.compute(node, (_, _) -> why.orElse(null)),
+            (name, value) -> setAttribute(node, name, value),
             () -> {},
             work -> {
               Thread thread = Thread.ofPlatform().unstarted(work);
@@ -134,6 +136,14 @@ final class AlertScene implements AutoCloseable {
     alerting.use(definitions);
     ledger.forEach(alerting::take);
     nodes.put(node, alerting);
+  }
+
+  private void setAttribute(NodeName node, String name, Optional<String> value) {
+    if (name.equals(AlertFailures.attribute("pager"))) {
+      failing.compute(node, (_, _) -> value.orElse(null));
+    } else {
+      recordedDeliveries.add(new LedgerEntry.AttributeChanged(wall(), node, name, value, "agent"));
+    }
   }
 
   void stop(NodeName node) throws InterruptedException {

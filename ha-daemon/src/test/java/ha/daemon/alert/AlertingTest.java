@@ -61,6 +61,30 @@ class AlertingTest {
   }
 
   @Test
+  void oneDeliveryPerHourIsRecordedAndCausesNoAlert() throws InterruptedException {
+    try (AlertScene scene =
+        new AlertScene(directory, "{mail: root, kinds: [failure, attribute]}")) {
+      scene.takes = (_, _) -> false;
+      scene.fails("web");
+      scene.pass(20);
+      assertThat(scene.recordedDeliveries).isEmpty();
+
+      scene.takes = (_, _) -> true;
+      scene.pass(120);
+      scene.commit(scene.recordedDeliveries.getFirst());
+      scene.fails("db");
+      scene.pass(120);
+      assertThat(scene.told()).hasSize(2);
+      assertThat(scene.recordedDeliveries).hasSize(1);
+
+      scene.skip(3600);
+      scene.fails("mail");
+      scene.pass(20);
+      assertThat(scene.recordedDeliveries).hasSize(2);
+    }
+  }
+
+  @Test
   void aFailoverIsOneMessageFromOneNode() throws InterruptedException {
     try (AlertScene scene = mail()) {
       Incarnation incarnation = new Incarnation(1);

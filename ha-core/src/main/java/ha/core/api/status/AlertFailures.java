@@ -4,9 +4,14 @@ import ha.api.StatusProblem;
 import ha.core.api.view.ApiView;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.Sha256;
+import ha.model.definition.AlertDefinition;
+import ha.model.json.Json;
+import ha.model.ledger.LastingAttributes;
 import ha.model.message.Fix;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +26,9 @@ import java.util.TreeMap;
  */
 public final class AlertFailures {
   private static final String ATTRIBUTE = "#alert/";
+
+  /** A delivery that lies further in the future was recorded with a wrong clock. */
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
 
   /** Delivery to a recipient fails from these nodes. */
   public record AlertRecipientFailing(String recipient, List<NodeName> nodes, String cause)
@@ -59,6 +67,36 @@ public final class AlertFailures {
     return since.getEpochSecond() + " " + why;
   }
 
+  /** The persistent attribute with a node's latest delivery to a recipient. */
+  public static String deliveryAttribute(String recipient) {
+    return LastingAttributes.named("#alert-delivered/" + recipient);
+  }
+
+  /** The value of the {@link #deliveryAttribute}. */
+  public static String writeDelivery(Instant at, AlertDefinition recipient) {
+    return write(at, digest(recipient));
+  }
+
+  /**
+   * The latest delivery or test that a recipient has accepted with its current settings. A node
+   * records at most one delivery per hour and recipient.
+   */
+  public static Optional<Instant> lastDelivery(ApiView view) {
+    return view.definitions().stream()
+        .flatMap(definitions -> definitions.alerts().entrySet().stream())
+        .flatMap(recipient ->
+            reported(view, deliveryAttribute(recipient.getKey())).values().stream()
+                .map(value -> value.split(" ", 2))
+                .filter(parts -> parts[1].equals(digest(recipient.getValue()))))
+        .map(parts -> Instant.ofEpochSecond(Long.parseLong(parts[0])))
+        .filter(at -> at.isBefore(view.at().plus(MAX_CLOCK_SKEW)))
+        .max(Comparator.naturalOrder());
+  }
+
+  private static String digest(AlertDefinition recipient) {
+    return Sha256.hex(Json.text(recipient)).substring(0, 8);
+  }
+
   /** Whether the problem is that this recipient fails. */
   public static boolean isOf(String recipient, StatusProblem problem) {
     return problem.is(AlertRecipientFailing.class)
@@ -69,13 +107,13 @@ public final class AlertFailures {
   static SortedMap<String, List<NodeName>> nodes(ApiView situation) {
     SortedMap<String, List<NodeName>> all = new TreeMap<>();
     recipients(situation)
-        .forEach(name -> all.put(name, List.copyOf(said(situation, name).keySet())));
+        .forEach(name -> all.put(name, List.copyOf(reported(situation, attribute(name)).keySet())));
     return all;
   }
 
   static List<StatusProblem> problems(ApiView situation) {
     return recipients(situation).stream()
-        .flatMap(name -> problem(name, said(situation, name)).stream())
+        .flatMap(name -> problem(name, reported(situation, attribute(name))).stream())
         .toList();
   }
 
@@ -83,13 +121,13 @@ public final class AlertFailures {
     return situation.definitions().map(d -> d.alerts().keySet()).orElse(Set.of());
   }
 
-  private static SortedMap<NodeName, String> said(ApiView situation, String recipient) {
+  private static SortedMap<NodeName, String> reported(ApiView situation, String attribute) {
     // Local attributes reach the cluster state only while there is a leader.
     var known = new TreeMap<>(situation.record().attributes());
     known.put(situation.self(), situation.own().attributes());
     SortedMap<NodeName, String> said = new TreeMap<>();
     known.forEach((node, attributes) ->
-        Optional.ofNullable(attributes.get(attribute(recipient)))
+        Optional.ofNullable(attributes.get(attribute))
             .filter(value -> value.matches("(?s)[0-9]{1,12} .*"))
             .ifPresent(value -> said.put(node, value)));
     return said;
