@@ -66,6 +66,31 @@ public record ClusterStatus(
     backups = List.copyOf(backups);
   }
 
+  public ClusterStatus withVerdict(
+      Optional<FailoverReadiness> readiness, ClusterProtection verdict) {
+    return new ClusterStatus(
+        at,
+        cluster,
+        answeredBy,
+        leader,
+        term,
+        quorum,
+        revision,
+        lastChange,
+        maintenance,
+        settled,
+        nodes,
+        witnesses,
+        resources,
+        overrides,
+        problems,
+        detection,
+        down,
+        readiness,
+        backups,
+        Optional.of(verdict));
+  }
+
   /** Every resource of the tree, parents before children. */
   public List<ResourceStatus> allResources() {
     return resources.stream().flatMap(r -> r.all().stream()).toList();

@@ -18,4 +18,18 @@ public record VerdictAnswer(
   public VerdictAnswer {
     reasons = List.copyOf(reasons);
   }
+
+  public boolean has(VerdictCode code) {
+    return reasons.stream().anyMatch(reason -> reason.code().equals(code.code()));
+  }
+
+  /** True for a no, unless the configuration lets the VM stay down. */
+  public boolean showsFault() {
+    return result == VerdictResult.NO && !has(VerdictCode.FAILOVER_EXCLUDED);
+  }
+
+  /** The text of the first reason; empty for a yes. */
+  public String cause() {
+    return reasons.isEmpty() ? "" : reasons.getFirst().text();
+  }
 }

@@ -20,6 +20,9 @@ import ha.api.WhatIfRequest;
 import ha.core.api.InlineVmSamples;
 import ha.core.api.status.DuplicateHostUuid;
 import ha.core.api.status.StatusBuilder;
+import ha.core.api.verdict.ClusterVerdict;
+import ha.core.api.verdict.MoveForecast;
+import ha.core.api.view.ApiView;
 import ha.core.api.whatif.FailoverCheck;
 import ha.core.call.ApiReply;
 import ha.core.controller.event.CoreEvent;
@@ -161,8 +164,12 @@ final class FailoverCheckTest {
     report(bus, ALICE, "utilization-memory-web", "4294967296");
     report(bus, BOB, HostReport.MEMORY, "4096");
     report(bus, ALICE, HostReport.hostDevice(new ResourceId("web")), "true");
-
-    assertThat(check(bus).summary())
+    ApiView view = bus.core(bus.leader()).apiView();
+    assertThat(
+            ClusterVerdict.status(view, MoveForecast.of(view, Scheduler::decide))
+                .failover()
+                .orElseThrow()
+                .summary())
         .startsWith("failover is not verified")
         .contains("web needs a passed-through device");
   }
@@ -186,8 +193,7 @@ final class FailoverCheckTest {
     Bus bus = running(CLUSTER);
     report(bus, ALICE, HostReport.UUID, "03000200-0400-0500-0006-000700080009");
     report(bus, BOB, HostReport.UUID, "03000200-0400-0500-0006-000700080009");
-    assertThat(
-            new StatusBuilder(bus.core(bus.leader()).apiView()).build(Optional.empty()).problems())
+    assertThat(new StatusBuilder(bus.core(bus.leader()).apiView()).build().problems())
         .anyMatch(problem -> problem.is(DuplicateHostUuid.class));
   }
 }

@@ -49,6 +49,11 @@ public interface MovePlanner {
   /** The current faults, the most serious first. */
   List<ClusterFault> faults();
 
+  /** True if a verdict waits for a check that should finish soon. */
+  default boolean hasPendingChecks() {
+    return false;
+  }
+
   /** Refuses if a service would stay down after the loss of the node. */
   void requireSpare(NodeName node) throws Refusal;
 

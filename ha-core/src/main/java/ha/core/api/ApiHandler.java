@@ -3,7 +3,6 @@ package ha.core.api;
 import ha.api.ApiError;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
-import ha.api.FailoverReadiness;
 import ha.api.OrderAccepted;
 import ha.api.Queries;
 import ha.api.QueryString;
@@ -12,6 +11,7 @@ import ha.core.api.CallQueue.Queued;
 import ha.core.api.CallQueue.Running;
 import ha.core.api.config.ApplyHandler;
 import ha.core.api.request.PromisedMigrations;
+import ha.core.api.verdict.MoveForecast;
 import ha.core.api.view.ApiView;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiEffect;
@@ -64,19 +64,17 @@ public final class ApiHandler {
   private final PowerChecks powerChecks = new PowerChecks();
   private final Decider decider;
   private final ApplyHandler applyHandler;
-  private final Function<ApiView, Optional<FailoverReadiness>> failover;
+  private final Function<ApiView, MoveForecast> failover;
   private Predicate<List<LedgerEntry>> conflicts = _ -> false;
   private long tokens;
 
   public ApiHandler(Decider decider, ApplyHandler applyHandler) {
-    this(decider, applyHandler, _ -> Optional.empty());
+    this(decider, applyHandler, _ -> MoveForecast.NONE);
   }
 
   /** {@code failover} gives the latest result of the failover check, for the status. */
   public ApiHandler(
-      Decider decider,
-      ApplyHandler applyHandler,
-      Function<ApiView, Optional<FailoverReadiness>> failover) {
+      Decider decider, ApplyHandler applyHandler, Function<ApiView, MoveForecast> failover) {
     this.decider = decider.withoutWitnesses();
     this.applyHandler = applyHandler;
     this.failover = failover;

@@ -7,7 +7,6 @@ import ha.api.ClusterSituation;
 import ha.api.ConfigRevisions;
 import ha.api.Endpoints;
 import ha.api.Explanation;
-import ha.api.FailoverReadiness;
 import ha.api.FenceChecks;
 import ha.api.FencePeerRequest;
 import ha.api.LastEnd;
@@ -33,6 +32,8 @@ import ha.core.api.request.OperatorRequestHandler;
 import ha.core.api.request.PromisedMigrations;
 import ha.core.api.status.FenceView;
 import ha.core.api.status.LastEndHandler;
+import ha.core.api.verdict.ClusterVerdict;
+import ha.core.api.verdict.MoveForecast;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.PlanSummaries;
 import ha.core.api.whatif.FailoverCheck;
@@ -50,6 +51,7 @@ import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.plan.Plan;
 import ha.vm.image.ImageLibrary;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +69,7 @@ record CoreRequest<Q extends Record>(
     List<ProgressEvent> recentEvents,
     Decider decider,
     ApplyHandler applyHandler,
-    Function<ApiView, Optional<FailoverReadiness>> failover) {
+    Function<ApiView, MoveForecast> failover) {
   Q request() {
     return raw.request(route.endpoint);
   }
@@ -242,10 +244,10 @@ record CoreRequest<Q extends Record>(
     Plan plan = PlanSummaries.planAfter(entries, definitions, view, decider);
     PlanSummary summary = PlanSummaries.of(plan, view, Optional.of(order));
     SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(plan, view);
-    List<String> warnings =
-        order instanceof Order.StandbyOrder
-            ? FailoverCheck.warnings(entries, definitions, view, decider)
-            : List.of();
+    List<String> warnings = new ArrayList<>(ClusterVerdict.warnings(view, plan));
+    if (order instanceof Order.StandbyOrder) {
+      warnings.addAll(FailoverCheck.warnings(entries, definitions, view, decider));
+    }
     return CallResult.NeedsNodeQuery.of(
         needs,
         answers -> {

@@ -35,6 +35,7 @@ import ha.core.api.status.FenceHistoryBuilder;
 import ha.core.api.status.HistoryHandler;
 import ha.core.api.status.MetricFactsBuilder;
 import ha.core.api.status.StatusBuilder;
+import ha.core.api.verdict.ClusterVerdict;
 import ha.core.api.view.ReplicaReports;
 import ha.core.api.whatif.WhatIfHandler;
 import ha.core.call.ApiCall;
@@ -69,7 +70,7 @@ public final class Routes {
   private static void addClusterRoutes() {
     add(Endpoints.HERE, VIEWER).byOwnCore(c -> new Here(c.view().self()));
     add(Endpoints.STATUS, VIEWER)
-        .byLeader(c -> new StatusBuilder(c.view()).build(c.failover().apply(c.view())));
+        .byLeader(c -> ClusterVerdict.status(c.view(), c.failover().apply(c.view())));
     // ApiHandler answers it, because it can wait for events.
     add(Endpoints.PROGRESS, VIEWER);
     add(Endpoints.EXPLAIN, VIEWER).byLeader(c -> c.explain(c.request())).in(Lane.LONG);

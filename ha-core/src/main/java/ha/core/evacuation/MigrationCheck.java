@@ -41,13 +41,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks that one VM can migrate live without affecting any other resource. */
-record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Primitive vm) {
-  boolean runsOn(NodeName node) {
+public record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Primitive vm) {
+  public boolean runsOn(NodeName node) {
     return InstanceStates.of(view.reports().getOrDefault(node, NodeReport.EMPTY), vm.id().value())
         != ResourceStatus.State.STOPPED;
   }
 
-  Optional<String> mayRestart() {
+  public Optional<String> mayRestart() {
     OperationKey migration = new OperationKey(vm.id(), "migrate_to", Duration.ZERO);
     return FailureRules.reaction(vm, migration, definitions, view.at()).equals(Optional.of("stay"))
         ? Optional.empty()
@@ -89,7 +89,7 @@ record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Pr
         .findFirst()
         .map(volume -> "the replica of " + volume + " on " + target + " is not up to date")
         .or(() -> ClusterUplinks.of(view.record()).lossByMove(vm.id(), source, target))
-        .or(() -> deadLink(source, target))
+        .or(() -> deadLink(view, vm, source, target))
         .or(() -> sideEffect(inputs, target))
         .or(() ->
             sideEffect(MemoryCapacity.enforced(inputs), target)
@@ -98,10 +98,12 @@ record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Pr
   }
 
   /** A migration over a failed link would only wait for its timeout. */
-  Optional<String> deadLink(NodeName source, NodeName target) {
+  public static Optional<String> deadLink(
+      ApiView view, Primitive vm, NodeName source, NodeName target) {
     String host = new ConfiguredVm(vm).migrationHost(target, view.record()).orElse("");
     int number =
-        Optional.ofNullable(definitions.nodes().get(target))
+        view.definitions()
+            .map(all -> all.nodes().get(target))
             .map(node -> node.links().indexOf(host))
             .orElse(-1);
     return Stream.of(source, target)
@@ -113,7 +115,7 @@ record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Pr
                 .formatted(host, number));
   }
 
-  Optional<String> failingStart(PlanInputs inputs) {
+  public Optional<String> failingStart(PlanInputs inputs) {
     return new FailingStarts(inputs.definitions(), inputs.snapshot(), inputs.decide(decider))
         .all().stream()
             .filter(start -> start.resource().equals(vm.id().value()))
@@ -161,7 +163,7 @@ record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Pr
         .map(d -> d.resource() + " would have to move at the same time");
   }
 
-  String whyItStays(Plan plan, NodeName target) {
+  public String whyItStays(Plan plan, NodeName target) {
     return plan.decisions().stream()
         .filter(decision -> decision.base().equals(vm.id()))
         .flatMap(decision -> decision.nodes().stream())

@@ -14,6 +14,8 @@ import ha.api.Refusal;
 import ha.core.api.request.OperatorRequestHandler;
 import ha.core.api.status.SensorReport;
 import ha.core.api.status.StatusBuilder;
+import ha.core.api.verdict.ClusterVerdict;
+import ha.core.api.verdict.MoveForecast;
 import ha.core.api.view.ApiView;
 import ha.core.controller.event.ControllerEvent;
 import ha.core.controller.event.CoreEvent;
@@ -162,6 +164,10 @@ final class EvacuationScene {
         .problems().stream()
             .map(problem -> "[" + problem.code().orElseThrow().value() + "] " + problem.text())
             .collect(Collectors.joining("\n"));
+  }
+
+  ClusterStatus status() {
+    return ClusterVerdict.status(view(), MoveForecast.of(view(), Scheduler::decide));
   }
 
   ApiView view() {

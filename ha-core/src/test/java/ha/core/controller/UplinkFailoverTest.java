@@ -109,7 +109,8 @@ class UplinkFailoverTest {
       scene.attribute(node, NetworkProbeReport.reachedAttribute("br0"), peer.value());
     }
     assertStays("[guest-network-failed] test packets on br0 no longer pass between alice and bob");
-    assertThat(readiness()).startsWith("failover is not verified: test packets on br0");
+    assertThat(scene.status().failover().orElseThrow().summary())
+        .startsWith("failover is not verified: test packets on br0");
     assertThat(GuestNetworkFailed.problems(scene.cluster.record()))
         .as("patch day stops only at a warning that names a node")
         .allMatch(problem -> problem.node().isPresent());

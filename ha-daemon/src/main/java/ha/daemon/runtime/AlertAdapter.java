@@ -174,7 +174,8 @@ final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
       if (count > 0) {
         LOG.warn("the event queue overflowed; this node created no alerts for {} events", count);
       }
-      view.ifPresent(api -> here.check(api, failover.of(api), failover.isPending(api)));
+      view.ifPresent(
+          api -> here.check(api, failover.of(api).readinessIn(api), failover.isPending(api)));
     } catch (RuntimeException e) {
       LOG.error("Bug: alerts may be missing", e);
     }

@@ -1,8 +1,8 @@
 package ha.daemon.runtime;
 
 import ha.api.FailoverReadiness;
+import ha.core.api.verdict.MoveForecast;
 import ha.core.api.view.ApiView;
-import ha.core.api.whatif.FailoverCheck;
 import ha.core.controller.plan.Decider;
 import ha.daemon.runtime.loop.ViewSource;
 import ha.host.schedule.CoreSnapshot;
@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats the {@link FailoverCheck} on the leader after each change. */
+/** Renews the {@link MoveForecast} on the leader after each change. */
 public final class FailoverWatch {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration MIN_PAUSE = Duration.ofMillis(500);
@@ -34,7 +34,7 @@ public final class FailoverWatch {
   /** A result is reported as outdated once a change has been unchecked for this time. */
   private static final Duration MAX_AGE = Duration.ofSeconds(2);
 
-  private record Assessment(Term term, Optional<FailoverReadiness> readiness) {}
+  private record Assessment(Term term, MoveForecast forecast) {}
 
   private final Decider decider;
   private final DaemonTasks tasks;
@@ -48,7 +48,7 @@ public final class FailoverWatch {
   /** The time of the first change that the running check covers. */
   private volatile Optional<MonoTime> checking = Optional.empty();
 
-  private volatile Assessment latest = new Assessment(Term.NONE, Optional.empty());
+  private volatile Assessment latest = new Assessment(Term.NONE, MoveForecast.NONE);
   private MonoTime notBefore;
 
   public FailoverWatch(Decider decider, DaemonTasks tasks, ViewSource core) {
@@ -61,30 +61,17 @@ public final class FailoverWatch {
   }
 
   /** The latest result. It is outdated when the membership changes, which starts a new term. */
-  public Optional<FailoverReadiness> of(ApiView view) {
+  public MoveForecast of(ApiView view) {
     boolean outdated = isOld(changedAt.get()) || isOld(checking);
     Assessment known = latest;
-    return known
-        .readiness()
-        .filter(_ -> view.leading().isPresent() && known.term().equals(view.term()))
-        .map(result -> FailoverCheck.during(view.record().operations(), result))
-        .map(result -> outdated ? asOutdated(result) : result);
+    if (view.leading().isEmpty() || !known.term().equals(view.term())) {
+      return MoveForecast.NONE;
+    }
+    return outdated ? known.forecast().asOutdated() : known.forecast();
   }
 
   private boolean isOld(Optional<MonoTime> change) {
     return change.isPresent() && !tasks.now().before(change.get().plus(MAX_AGE));
-  }
-
-  /** Safety rule S17. A known risk stays visible, so that its alert is not resolved. */
-  private static FailoverReadiness asOutdated(FailoverReadiness result) {
-    String cause = "the cluster has changed since the last check";
-    return switch (result.verdict()) {
-      case READY -> result.limitedBy(FailoverReadiness.Survival.UNKNOWN, cause);
-      case UNKNOWN -> result;
-      case AT_RISK ->
-          new FailoverReadiness(
-              result.verdict(), result.losses(), result.summary() + " (" + cause + ")");
-    };
   }
 
   /** True if this node leads and has no result for its term yet. */
@@ -123,19 +110,20 @@ public final class FailoverWatch {
 
   private void check(ApiView view) {
     MonoTime began = tasks.now();
-    Optional<FailoverReadiness> readiness = Optional.empty();
+    MoveForecast forecast = MoveForecast.NONE;
     try {
-      readiness = FailoverCheck.now(view, decider);
+      forecast = MoveForecast.of(view, decider);
     } catch (RuntimeException e) {
       LOG.error("Bug: cannot predict the result of a node failure", e);
     }
-    latest = new Assessment(view.term(), readiness);
+    latest = new Assessment(view.term(), forecast);
     Duration share = tasks.now().since(began).multipliedBy(CPU_SHARE);
     Duration pause = Durations.min(WHILE_BUSY, Durations.max(MIN_PAUSE, share));
     notBefore = tasks.now().plus(pause);
     // A failure stops banning its node after some time, and no log entry marks that moment.
     if (!view.record().failures().isEmpty()
-        && readiness
+        && forecast
+            .readiness()
             .filter(result -> result.verdict() != FailoverReadiness.Survival.READY)
             .isPresent()) {
       task.runAfter(Durations.max(AFTER_FAILURE, pause));

@@ -19,16 +19,16 @@ final class FailoverWatchTest {
     VirtualTasks daemon = new VirtualTasks();
     FailoverWatch watch = new FailoverWatch(Scheduler::decide, daemon.tasks, () -> view);
     daemon.publish(definitions, view.record());
-    assertThat(watch.of(view).orElseThrow().verdict()).isEqualTo(Survival.READY);
+    assertThat(watch.of(view).readinessIn(view).orElseThrow().verdict()).isEqualTo(Survival.READY);
 
     daemon.tasks.publish(VirtualTasks.leader(definitions, view.record(), true, true));
     daemon.pass(Duration.ofMinutes(1));
-    assertThat(watch.of(view).orElseThrow().summary())
+    assertThat(watch.of(view).readinessIn(view).orElseThrow().summary())
         .isEqualTo("failover is not verified: the cluster has changed since the last check");
 
     daemon.publish(definitions, view.record());
     daemon.pass(Duration.ofMinutes(1));
-    assertThat(watch.of(view).orElseThrow().verdict()).isEqualTo(Survival.READY);
+    assertThat(watch.of(view).readinessIn(view).orElseThrow().verdict()).isEqualTo(Survival.READY);
     assertThat(daemon.scheduler.runDue()).isEmpty();
   }
 }

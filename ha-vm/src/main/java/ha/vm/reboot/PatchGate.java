@@ -25,6 +25,9 @@ record PatchGate(ServerWaits waits) {
   /** A server that has just rejoined has not reported its faults yet. */
   private static final Duration FIRST_CHECKS = Duration.ofMinutes(1);
 
+  /** A check can be deferred for 3 minutes. One that never finishes does not stop the job. */
+  private static final Duration LATE_CHECKS = Duration.ofMinutes(4);
+
   /** Like {@link ServerWaits#isReady}, so the warnings of a boot have time to end. */
   boolean isOpen(ServerWaits.ClusterCondition condition) throws Refusal {
     requireNoIncident();
@@ -50,10 +53,9 @@ record PatchGate(ServerWaits waits) {
 
   private boolean hasJustJoined(NodeName node) {
     JobContext context = waits.context();
-    return Duration.between(context.record().node(node).since(), context.at())
-            .abs()
-            .compareTo(FIRST_CHECKS)
-        < 0;
+    Duration online = Duration.between(context.record().node(node).since(), context.at()).abs();
+    return online.compareTo(FIRST_CHECKS) < 0
+        || (online.compareTo(LATE_CHECKS) < 0 && context.moves().hasPendingChecks());
   }
 
   private void requireNoNewFault(NodeName server) throws Refusal {

@@ -73,8 +73,10 @@ final class PatchJobsTest {
     assertFinishes();
   }
 
-  @Test
-  void aServerGetsTimeToReportItsFaults() throws Refusal {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aServerGetsTimeToReportItsFaults(boolean checking) throws Refusal {
+    servers.checking = checking;
     patch(List.of(BOB));
     servers.run(JobAction.RETURN_VMS);
     leader.commit(
@@ -84,6 +86,10 @@ final class PatchJobsTest {
     servers.setReplicaOfBob("UpToDate");
     assertThat(servers.run()).isEmpty();
     leader.now = leader.now.plus(Duration.ofMinutes(1));
+    if (checking) {
+      assertThat(servers.run()).isEmpty();
+      leader.now = leader.now.plus(Duration.ofMinutes(3));
+    }
     assertFinishes();
   }
 

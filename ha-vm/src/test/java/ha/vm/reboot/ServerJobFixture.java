@@ -38,6 +38,7 @@ public final class ServerJobFixture implements MovePlanner {
   public final TestLeader leader = cluster.leader;
   public final List<MovePlanner.ClusterFault> faults = leader.faults;
   public boolean hasSpare = true;
+  public boolean checking;
   public boolean settled = true;
   private long id;
 
@@ -162,6 +163,11 @@ public final class ServerJobFixture implements MovePlanner {
 
   public void passAnHour() {
     leader.now = leader.now.plus(Duration.ofHours(1));
+  }
+
+  @Override
+  public boolean hasPendingChecks() {
+    return checking;
   }
 
   @Override

@@ -18,6 +18,7 @@ import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.MigrationVolumes;
+import ha.model.ledger.ClusterUplinks;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
@@ -64,6 +65,7 @@ public final class PromisedMigrations {
       Set<String> vms = vms(view);
       refuseOtherDowntime(asked.acceptedDowntime().get(), vms, plan, view);
       refuseUnprobed(asked.order(), vms, plan);
+      refuseLostNetwork(plan, view);
     }
     List<LedgerEntry> entries = new ArrayList<>();
     List<VmMigration> migrations = new ArrayList<>(PreparedPlan.migrationsIn(plan));
@@ -151,6 +153,25 @@ public final class PromisedMigrations {
             "the cluster is still checking whether %s runs on %s, so the request could interrupt it; nothing was changed"
                 .formatted(probe.resource(), probe.node()),
             RETRY);
+      }
+    }
+  }
+
+  /** For its users, a VM without its network is down. */
+  private static void refuseLostNetwork(Plan plan, ApiView view) throws Refusal {
+    ClusterUplinks uplinks = ClusterUplinks.of(view.record());
+    for (VmMigration move : PreparedPlan.migrationsIn(plan)) {
+      Optional<String> loss =
+          uplinks.knownLossByMove(move.resource(), move.source(), move.target());
+      if (loss.isPresent() && view.record().operation(move.resource()).isEmpty()) {
+        throw new Refusal(
+            RequestError.MOVE_TARGET_UNAVAILABLE,
+            move.resource()
+                + " would be unreachable, because "
+                + loss.get()
+                + "; nothing was changed",
+            Fix.advice("repair the network of " + move.target()),
+            Fix.advice("add --yes to accept the interruption"));
       }
     }
   }

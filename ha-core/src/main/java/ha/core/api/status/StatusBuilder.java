@@ -6,7 +6,6 @@ import ha.api.ClusterStatus.LastChange;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.ClusterStatus.Waiting;
 import ha.api.DetectionStatus;
-import ha.api.FailoverReadiness;
 import ha.api.NodeStatus;
 import ha.api.NodeStatus.Pending;
 import ha.api.StatusProblem;
@@ -69,11 +68,8 @@ import java.util.stream.Stream;
 public record StatusBuilder(ApiView situation) {
   private static final String INTERNAL_ATTRIBUTE = "#";
 
+  /** The status without the verdict. */
   public ClusterStatus build() {
-    return build(Optional.empty());
-  }
-
-  public ClusterStatus build(Optional<FailoverReadiness> failover) {
     Optional<Definitions> definitions = situation.definitions();
     Optional<Revision> revision = situation.record().revision();
     List<StatusProblem> problems = problems();
@@ -95,7 +91,7 @@ public record StatusBuilder(ApiView situation) {
         problems,
         definitions.map(this::detection),
         down(problems),
-        failover.filter(_ -> !situation.isShuttingDown()),
+        Optional.empty(),
         backups().map(BackupAssessment::health).orElse(List.of()),
         Optional.empty());
   }

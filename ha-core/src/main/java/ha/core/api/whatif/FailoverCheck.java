@@ -3,10 +3,10 @@ package ha.core.api.whatif;
 import ha.api.FailoverReadiness;
 import ha.api.FailoverReadiness.PredictedLoss;
 import ha.api.FailoverReadiness.Survival;
-import ha.api.StatusProblem;
+import ha.api.VerdictCode;
+import ha.api.VerdictReason;
 import ha.api.WhatIfAnswer.Fate;
 import ha.api.WhatIfAnswer.ResourceFate;
-import ha.core.api.status.GuestNetworkFailed;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.CurrentState;
 import ha.core.api.view.ForbiddenNodes;
@@ -22,8 +22,10 @@ import ha.model.Role;
 import ha.model.Score;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.ClusterUplinks;
 import ha.model.ledger.LedgerEntry;
+import ha.model.message.Fix;
 import ha.model.outage.Outage;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
@@ -41,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -63,6 +66,11 @@ public final class FailoverCheck {
   private final List<DrbdToolFault> toolFaults;
   private final IndexedDefinitions indexed;
   private final ClusterUplinks uplinks;
+  private final Map<ResourceId, PredictedMove> vms = new TreeMap<>();
+
+  /** The prediction for the whole cluster, and for each running VM. */
+  public record PredictedFailovers(
+      FailoverReadiness readiness, Map<ResourceId, PredictedMove> vms) {}
 
   private FailoverCheck(ApiView view, Definitions definitions, PlanInputs inputs, Decider decider) {
     this.view = view;
@@ -80,12 +88,17 @@ public final class FailoverCheck {
   }
 
   /** Empty on a follower, in a one-node cluster and in a very large cluster. */
-  public static Optional<FailoverReadiness> now(ApiView view, Decider decider) {
+  public static Optional<PredictedFailovers> predict(ApiView view, Decider decider) {
     return view.definitions()
         .filter(definitions -> view.leading().isPresent() && isWorthChecking(definitions))
         .map(definitions ->
-            new FailoverCheck(view, definitions, view.planInputs(definitions), decider)
-                .readiness());
+            new FailoverCheck(view, definitions, view.planInputs(definitions), decider))
+        .map(check -> new PredictedFailovers(check.readiness(), check.vms));
+  }
+
+  /** The part of {@link #predict} that is about the whole cluster. */
+  public static Optional<FailoverReadiness> now(ApiView view, Decider decider) {
+    return predict(view, decider).map(PredictedFailovers::readiness);
   }
 
   /** A migration often follows a fault that the latest check has not seen yet (safety rule S17). */
@@ -152,11 +165,7 @@ public final class FailoverCheck {
             Survival.AT_RISK, outage.service() + " is unreachable: " + outage.why());
       }
     }
-    // A lost packet does not show which end is faulty.
-    List<StatusProblem> networks = GuestNetworkFailed.problems(view.record());
-    if (!networks.isEmpty()) {
-      return predicted.limitedBy(Survival.UNKNOWN, networks.getFirst().text());
-    }
+
     Set<ResourceId> running = placed(withoutLoss, Role::isActive, _ -> true);
     List<ResourceId> down =
         Stream.concat(
@@ -171,19 +180,8 @@ public final class FailoverCheck {
             .distinct()
             .toList();
     return down.isEmpty()
-        ? withHostDevices(predicted, running)
+        ? predicted
         : predicted.limitedBy(Survival.UNKNOWN, Phrases.few(down, 3, ", ") + " cannot run now");
-  }
-
-  /** The predicted losses stay as they are, because they determine the doctor's exit code. */
-  private FailoverReadiness withHostDevices(FailoverReadiness ready, Set<ResourceId> running) {
-    return running.stream()
-        .filter(vm -> HostReport.needsHostDevice(vm, view.record().attributes().values()))
-        .filter(vm -> ready.losses().stream().noneMatch(loss -> loss.expendable().contains(vm)))
-        .findFirst()
-        .map(vm -> vm + " needs a passed-through device, which the cluster cannot check")
-        .map(cause -> ready.limitedBy(Survival.UNKNOWN, cause))
-        .orElse(ready);
   }
 
   private boolean isAvailable(NodeName node) {
@@ -219,6 +217,18 @@ public final class FailoverCheck {
         unchecked(fate).ifPresent(why -> unknown.put(fate.name(), why));
       }
     }
+    for (ResourceFate fate : loss.fates()) {
+      if (fate.from().equals(List.of(node)) && vm(fate).isPresent()) {
+        vms.put(
+            fate.name(),
+            new PredictedMove(
+                node,
+                fate.to().stream().findFirst(),
+                obstacle(fate.name(), node, down, expendable),
+                Optional.ofNullable(unknown.get(fate.name()))
+                    .map(VerdictCode.FAILOVER_NOT_CHECKED::reason)));
+      }
+    }
     Map<ResourceId, String> worst = down.isEmpty() ? unknown : down;
     Survival verdict =
         down.isEmpty() ? unknown.isEmpty() ? Survival.READY : Survival.UNKNOWN : Survival.AT_RISK;
@@ -228,6 +238,29 @@ public final class FailoverCheck {
         List.copyOf(worst.keySet()),
         expendable,
         worst.values().stream().findFirst().orElse(""));
+  }
+
+  private static Optional<VerdictReason> obstacle(
+      ResourceId vm, NodeName lost, Map<ResourceId, String> down, List<ResourceId> expendable) {
+    if (expendable.contains(vm)) {
+      return Optional.of(
+          VerdictCode.FAILOVER_EXCLUDED.reason(
+              "the configuration lets it stay down if " + lost + " fails",
+              Fix.hactl("config", "edit")
+                  .after("to protect it, allow another server, and remove any negative priority")));
+    }
+    return Optional.ofNullable(down.get(vm))
+        .map(cause ->
+            VerdictCode.FAILOVER_AT_RISK.reason(
+                cause,
+                Fix.advice(
+                    "fix the cause, or give the VMs that may stay down a negative priority")));
+  }
+
+  private Optional<Primitive> vm(ResourceFate fate) {
+    return indexed
+        .primitive(fate.name())
+        .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE));
   }
 
   private static Set<ResourceId> placed(Plan plan, Predicate<Role> role, Predicate<NodeName> node) {
@@ -283,9 +316,7 @@ public final class FailoverCheck {
   }
 
   private Optional<String> unchecked(ResourceFate fate) {
-    return indexed
-        .primitive(fate.name())
-        .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
+    return vm(fate)
         .flatMap(vm ->
             MemoryCapacity.whyUnknown(vm, fate.to(), definitions, view)
                 .or(() ->

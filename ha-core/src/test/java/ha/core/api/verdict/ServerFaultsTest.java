@@ -1,4 +1,4 @@
-package ha.core.evacuation;
+package ha.core.api.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,12 +50,12 @@ final class ServerFaultsTest extends HandlerScene {
     assertThat(ids(BOB, new BackupProblems.BackupMissed(BackupSubject.SubjectKind.CLUSTER, "bob")))
         .isEmpty();
     var token = StatusProblem.of(Problem.Severity.WARNING, new TokenExpiring("ann", AT));
-    assertThat(ServerFaults.among(List.of(token), List.of())).isEmpty();
+    assertThat(ServerFaults.among(List.of(token), List.of(), List.of())).isEmpty();
   }
 
   private static List<FaultId> ids(NodeName node, ProblemKind kind) {
     return ServerFaults.among(
-            List.of(StatusProblem.of(Problem.Severity.WARNING, node, kind)), List.of())
+            List.of(StatusProblem.of(Problem.Severity.WARNING, node, kind)), List.of(), List.of())
         .stream()
         .map(ClusterFault::id)
         .toList();

@@ -1,17 +1,22 @@
-package ha.core.evacuation;
+package ha.core.api.verdict;
 
 import ha.agents.guest.ConfiguredVm;
+import ha.api.ClusterProtection;
+import ha.api.ClusterStatus;
 import ha.api.FailoverReadiness;
 import ha.api.PlanSummary;
 import ha.api.Refusal;
+import ha.api.VerdictCode;
+import ha.api.VerdictReason;
+import ha.api.VmVerdict;
 import ha.api.VolumeError;
-import ha.core.api.status.StatusBuilder;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.PlanSummaries;
-import ha.core.api.whatif.FailoverCheck;
 import ha.core.controller.plan.Decider;
 import ha.core.controller.plan.PlanInputs;
+import ha.core.evacuation.MigrationCheck;
 import ha.jobs.MovePlanner;
+import ha.jobs.MovePlanner.ClusterFault;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
@@ -28,16 +33,46 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Checks the migrations of a job with the leader's scheduler. */
-public record LiveMoves(ApiView view, Definitions definitions, Decider decider)
-    implements MovePlanner {
+/**
+ * Checks the migrations of a job with a new verdict and the leader's scheduler. Not thread-safe.
+ */
+public final class LiveMoves implements MovePlanner {
+  private final ApiView view;
+  private final Definitions definitions;
+  private final Decider decider;
+  private Optional<ClusterStatus> judged = Optional.empty();
+
+  public LiveMoves(ApiView view, Definitions definitions, Decider decider) {
+    this.view = view;
+    this.definitions = definitions;
+    this.decider = decider;
+  }
+
+  /** Most jobs never need it. */
+  private ClusterStatus status() {
+    judged =
+        judged.or(() -> Optional.of(ClusterVerdict.status(view, MoveForecast.of(view, decider))));
+    return judged.orElseThrow();
+  }
+
+  private List<VmVerdict> verdicts() {
+    return status().protection().map(ClusterProtection::vms).orElse(List.of());
+  }
+
   @Override
   public List<ClusterFault> faults() {
-    return ServerFaults.among(new StatusBuilder(view).problems(), risks());
+    return ServerFaults.among(status().problems(), risks(), verdicts());
+  }
+
+  @Override
+  public boolean hasPendingChecks() {
+    return verdicts().stream()
+        .flatMap(vm -> vm.answers().stream())
+        .anyMatch(answer -> answer.has(VerdictCode.CHECK_PENDING));
   }
 
   private List<FailoverReadiness.PredictedLoss> risks() {
-    return FailoverCheck.now(view, decider).stream()
+    return status().failover().stream()
         .flatMap(all -> all.losses().stream())
         .filter(loss -> loss.verdict() == FailoverReadiness.Survival.AT_RISK)
         .toList();
@@ -141,7 +176,10 @@ public record LiveMoves(ApiView view, Definitions definitions, Decider decider)
                         && old.from().equals(Optional.of(target)))
                 .map(fact -> "it was evacuated from there (" + fact.reason() + ")"))
         .or(() -> ClusterUplinks.of(view.record()).lossByMove(vm, source, target))
-        .or(() -> check.deadLink(source, target))
+        .or(() ->
+            ClusterVerdict.risksOfMove(view, status(), vm, target).stream()
+                .findFirst()
+                .map(VerdictReason::text))
         .or(() -> check.failingStart(inputs));
   }
 

@@ -1,7 +1,11 @@
-package ha.core.evacuation;
+package ha.core.api.verdict;
 
 import ha.api.FailoverReadiness;
 import ha.api.StatusProblem;
+import ha.api.VerdictAnswer;
+import ha.api.VerdictCode;
+import ha.api.VerdictQuestion;
+import ha.api.VmVerdict;
 import ha.backup.BackupProblems;
 import ha.core.api.status.EvacuationStatus;
 import ha.core.api.status.HardwareProblems;
@@ -9,7 +13,6 @@ import ha.jobs.MovePlanner.ClusterFault;
 import ha.model.NodeName;
 import ha.model.event.GuestEvents;
 import ha.model.job.FaultId;
-import ha.model.message.Code;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.util.List;
@@ -17,11 +20,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Selects the problems that can stop patch day: every error, every warning that names a node, and
- * every failover that would fail. A new kind of problem is included automatically.
+ * Selects the faults that can stop patch day: each no about a VM's failover, migration or network,
+ * each other service's failover risk, each error, and each warning that names a node.
  */
 final class ServerFaults {
-  private static final Code AT_RISK = new Code("failover-at-risk");
+  private static final List<VerdictQuestion> QUESTIONS =
+      List.of(VerdictQuestion.FAILOVER, VerdictQuestion.MIGRATION, VerdictQuestion.NETWORK);
 
   /** These can outlast the reboot of a healthy server. */
   private static final List<Class<? extends ProblemKind>> HARMLESS =
@@ -42,14 +46,36 @@ final class ServerFaults {
   private ServerFaults() {}
 
   static List<ClusterFault> among(
-      List<StatusProblem> problems, List<FailoverReadiness.PredictedLoss> risks) {
-    return Stream.concat(
+      List<StatusProblem> problems,
+      List<FailoverReadiness.PredictedLoss> risks,
+      List<VmVerdict> vms) {
+    return Stream.of(
             problems.stream()
                 .filter(one -> one.node().isPresent() || one.severity() == Problem.Severity.ERROR)
                 .filter(one -> HARMLESS.stream().noneMatch(one::is))
                 .map(ServerFaults::ofProblem),
-            risks.stream().map(ServerFaults::ofRisk))
+            risks.stream().map(ServerFaults::ofRisk),
+            vms.stream().flatMap(vm -> ofVerdict(vm, problems)))
+        .flatMap(some -> some)
         .toList();
+  }
+
+  /** Omits the listed problems, because an old problem affects other VMs after each move. */
+  private static Stream<ClusterFault> ofVerdict(VmVerdict vm, List<StatusProblem> problems) {
+    return QUESTIONS.stream()
+        .map(vm::answer)
+        .filter(VerdictAnswer::showsFault)
+        .flatMap(answer -> answer.reasons().stream())
+        .filter(reason ->
+            problems.stream()
+                .noneMatch(
+                    one -> one.code().equals(Optional.of(reason.code())) && one.node().isPresent()))
+        .distinct()
+        .map(reason ->
+            new ClusterFault(
+                new FaultId(
+                    reason.code(), Optional.of(vm.vm()), Optional.empty(), Optional.empty()),
+                vm.vm() + ": " + reason.text()));
   }
 
   private static ClusterFault ofProblem(StatusProblem problem) {
@@ -65,7 +91,11 @@ final class ServerFaults {
 
   private static ClusterFault ofRisk(FailoverReadiness.PredictedLoss loss) {
     return new ClusterFault(
-        new FaultId(AT_RISK, Optional.empty(), Optional.of(loss.node()), Optional.empty()),
+        new FaultId(
+            VerdictCode.FAILOVER_AT_RISK.code(),
+            Optional.empty(),
+            Optional.of(loss.node()),
+            Optional.empty()),
         loss.text());
   }
 }

@@ -1,0 +1,204 @@
+package ha.core.api.verdict;
+
+import ha.api.FenceChecks;
+import ha.api.NodeStatus;
+import ha.api.ResourceStatus;
+import ha.api.VerdictAnswer;
+import ha.api.VerdictCode;
+import ha.api.VerdictQuestion;
+import ha.api.VerdictReason;
+import ha.core.api.status.FenceView;
+import ha.core.api.whatif.PredictedMove;
+import ha.core.evacuation.MigrationCheck;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.ledger.ToolEvidence;
+import ha.model.message.Fix;
+import ha.model.snapshot.GuestDigest;
+import ha.model.vm.HostReport;
+import ha.model.vm.VmOperation;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Answers whether a VM can fail over, and whether it can migrate. */
+record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
+  private static final Fix WAIT =
+      Fix.hactl("doctor").after("if this lasts for more than a few minutes, run");
+
+  VerdictAnswer failover() {
+    AnswerBuilder answer = common(VerdictQuestion.FAILOVER, forecast.failovers());
+    vm.node().ifPresent(source -> addFencing(answer, source));
+    return answer.build();
+  }
+
+  VerdictAnswer migration() {
+    AnswerBuilder answer = common(VerdictQuestion.MIGRATION, forecast.migrations());
+    vm.node()
+        .ifPresent(source -> {
+          vm.predicted(forecast.migrations())
+              .flatMap(PredictedMove::target)
+              .flatMap(target -> deadLink(vm, target))
+              .ifPresent(answer::fault);
+          if (Optional.ofNullable(vm.definitions().vms().get(vm.name()))
+              .filter(spec -> spec.flag("ssh-setup"))
+              .isPresent()) {
+            addTool(answer, ToolEvidence.MIGRATION_LOGIN, source, "its login for migrations");
+          } else {
+            answer.doubt(
+                VerdictCode.CHECK_NOT_POSSIBLE.reason(
+                    "the cluster tests only the logins for migrations that it has set up",
+                    Fix.advice("migrate the VM after each change to SSH or the firewall")));
+          }
+        });
+    return answer.build();
+  }
+
+  /** The faults that could make a migration to this target fail, or leave the VM unreachable. */
+  static List<VerdictReason> risks(JudgedVm vm, NodeName target) {
+    AnswerBuilder answer = new AnswerBuilder(VerdictQuestion.MIGRATION, vm.view().at());
+    NetworkAnswer networks = new NetworkAnswer(vm, List.of(target));
+    networks.missingOnTargets().forEach(answer::fault);
+    // If the VM's own uplink is down, that explains the lost packets.
+    if (vm.node().filter(source -> vm.uplinks().isBetter(vm.name(), source, target)).isEmpty()) {
+      networks.lostPackets().forEach(answer::fault);
+    }
+    deadLink(vm, target).ifPresent(answer::fault);
+    vm.addProblems(answer, ProblemEffects.FAULTS, List.of(target));
+    return answer.build().reasons();
+  }
+
+  private static Optional<VerdictReason> deadLink(JudgedVm vm, NodeName target) {
+    return vm.node()
+        .flatMap(source -> MigrationCheck.deadLink(vm.view(), vm.resource(), source, target))
+        .map(cause ->
+            VerdictCode.LIVE_MIGRATION_UNAVAILABLE.reason(cause, Fix.advice("repair the link")));
+  }
+
+  private AnswerBuilder common(VerdictQuestion question, Map<ResourceId, PredictedMove> moves) {
+    AnswerBuilder answer = new AnswerBuilder(question, vm.view().at());
+    if (vm.node().isEmpty()) {
+      answer.doubt(VerdictCode.VM_STOPPED.reason("it is not running"));
+    } else if (vm.spares().isEmpty()) {
+      answer.fault(
+          VerdictCode.NO_SPARE_SERVER.reason(
+              "no other server is available",
+              vm.status().servers().size() < 2
+                  ? Fix.hactl("init").after("to add a second server, run")
+                  : Fix.advice("start the other server, or end its standby")));
+    } else if (!vm.state().managed() || vm.view().isHandsOff(vm.node().get(), vm.definitions())) {
+      answer.fault(
+          VerdictCode.VM_IN_MAINTENANCE.reason(
+              "the cluster does not move it in maintenance mode",
+              Fix.advice("end the maintenance mode")));
+    } else {
+      Optional<PredictedMove> move = vm.predicted(moves);
+      addPrediction(answer, move);
+      vm.targets(move).forEach(target -> addTarget(answer, target));
+    }
+    return answer;
+  }
+
+  private void addPrediction(AnswerBuilder answer, Optional<PredictedMove> move) {
+    vm.addProblems(answer, ProblemEffects.FAULTS, vm.targets(move));
+    if (vm.view()
+        .record()
+        .operation(vm.name())
+        .filter(one -> one instanceof VmOperation.VmMigration running && running.holdsLock())
+        .isPresent()) {
+      answer.doubt(VerdictCode.CHECK_PENDING.reason("it is migrating"));
+      return;
+    }
+    move.flatMap(PredictedMove::obstacle)
+        .ifPresent(obstacle -> {
+          vm.addProblems(answer, ProblemEffects.CAUSES, vm.targets(move));
+          if (!answer.hasFault() || obstacle.code().equals(VerdictCode.FAILOVER_EXCLUDED.code())) {
+            answer.fault(obstacle);
+          }
+        });
+    if (forecast.readiness().isEmpty()) {
+      answer.doubt(VerdictCode.FAILOVER_NOT_CHECKED.reason("the leader has no prediction", WAIT));
+    } else if (move.isEmpty() || forecast.outdated()) {
+      answer.doubt(VerdictCode.CHECK_PENDING.reason(MoveForecast.CHANGED, WAIT));
+    }
+    // A migration needs the same room as a failover.
+    vm.predicted(forecast.failovers()).flatMap(PredictedMove::doubt).ifPresent(answer::doubt);
+  }
+
+  private void addTarget(AnswerBuilder answer, NodeName target) {
+    NetworkAnswer networks = new NetworkAnswer(vm, List.of(target));
+    networks.missingOnTargets().filter(_ -> !answer.hasFault()).forEach(answer::fault);
+    // A lost packet does not show which end is faulty.
+    networks.lostPackets().forEach(answer::doubt);
+    if (HostReport.needsHostDevice(vm.name(), vm.view().record().attributes().values())) {
+      answer.doubt(
+          VerdictCode.CHECK_NOT_POSSIBLE.reason(
+              vm.name() + " needs a passed-through device, which the cluster cannot check",
+              Fix.advice("check that " + target + " has the device")));
+    }
+    if (GuestDigest.appliesTo(vm.resource().agent())) {
+      addTool(answer, ToolEvidence.VM_START, target, "its hypervisor");
+    } else {
+      answer.doubt(
+          VerdictCode.CHECK_NOT_POSSIBLE.reason(
+              "the cluster cannot check the VMs of the agent " + vm.resource().agent(),
+              Fix.advice("use the agent libvirt or xen")));
+    }
+    vm.state()
+        .vm()
+        .flatMap(ResourceStatus.VmStatus::replication)
+        .ifPresent(replication -> {
+          if (replication.state() != ResourceStatus.Redundancy.IN_SYNC) {
+            answer.doubt(
+                VerdictCode.FAILOVER_NOT_CHECKED.reason(
+                    "the replicas are not known to be in sync", Fix.hactl("drbd", "status")));
+          }
+          addTool(answer, ToolEvidence.DRBD_TOOLS, target, "drbdadm");
+        });
+  }
+
+  private void addTool(AnswerBuilder answer, ToolEvidence tool, NodeName node, String subject) {
+    answer.recentEvidence(
+        tool.checkedAt(node, vm.view().record()),
+        VerdictCode.CHECK_PENDING.reason(
+            node, node + " has not checked " + subject + " recently", WAIT));
+  }
+
+  /** One other server must have reached all devices of one level. */
+  private void addFencing(AnswerBuilder answer, NodeName source) {
+    List<FenceChecks.Check> checks =
+        new FenceView(vm.view(), vm.definitions()).checks(source).checks();
+    Optional<Instant> checked =
+        checks.stream()
+            .collect(
+                Collectors.groupingBy(
+                    check -> Map.entry(check.by(), check.level()),
+                    LinkedHashMap::new,
+                    Collectors.toList()))
+            .values()
+            .stream()
+            .filter(level ->
+                level.stream().allMatch(check -> check.state() == NodeStatus.CheckState.OK))
+            .flatMap(level ->
+                level.stream()
+                    .flatMap(check -> check.at().stream())
+                    .min(Comparator.naturalOrder())
+                    .stream())
+            .max(Comparator.naturalOrder());
+    answer.evidence(
+        checked,
+        checks.isEmpty()
+            ? VerdictCode.CHECK_NOT_POSSIBLE.reason(
+                source,
+                source + " has no fence device",
+                Fix.hactl("config", "edit").after("add one"))
+            : VerdictCode.CHECK_PENDING.reason(
+                source,
+                "no other server has reached the fence devices of " + source,
+                Fix.hactl("fence", "test", source)));
+  }
+}

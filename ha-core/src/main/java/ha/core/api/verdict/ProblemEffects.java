@@ -1,0 +1,90 @@
+package ha.core.api.verdict;
+
+import static ha.api.VerdictQuestion.FAILOVER;
+import static ha.api.VerdictQuestion.MIGRATION;
+import static ha.api.VerdictQuestion.RESTORE;
+
+import ha.api.StatusProblem;
+import ha.api.VerdictQuestion;
+import ha.api.VerdictReason;
+import ha.backup.BackupProblems;
+import ha.core.api.status.DeviceProblems;
+import ha.core.api.status.DrbdadmFails;
+import ha.core.api.status.DuplicateHostUuid;
+import ha.core.api.status.NodeProblems;
+import ha.core.api.status.ServiceProblems;
+import ha.model.message.Code;
+import ha.model.message.Coded;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import ha.model.plan.ResourceProblems;
+import ha.storage.job.ManagedVolumeProblems;
+import java.util.List;
+
+/**
+ * The effects of the status problems on the verdict. A problem that names a resource affects only
+ * the VMs that need that resource.
+ */
+final class ProblemEffects {
+  /** The server on which a problem must be to affect a VM. */
+  enum AffectedSide {
+    SOURCE,
+    TARGET,
+    EITHER
+  }
+
+  record ProblemEffect(Code code, VerdictQuestion question, AffectedSide side) {}
+
+  /** Each of these makes the answer a no. */
+  static final List<ProblemEffect> FAULTS =
+      List.of(
+          onTarget(FAILOVER, DrbdadmFails.class),
+          onTarget(FAILOVER, ServiceProblems.FailoverNodeUnsuitable.class),
+          onEither(MIGRATION, DrbdadmFails.class),
+          onTarget(MIGRATION, ServiceProblems.FailoverNodeUnsuitable.class),
+          onSource(MIGRATION, NodeProblems.MigrationLoginFailed.class),
+          onEither(MIGRATION, DuplicateHostUuid.class),
+          onEither(MIGRATION, ResourceProblems.LiveMigrationFailed.class),
+          onEither(RESTORE, BackupProblems.BackupMissed.class),
+          onEither(RESTORE, BackupProblems.LastBackupFailed.class),
+          onEither(RESTORE, BackupProblems.RestoreTestFailed.class),
+          onEither(RESTORE, BackupProblems.BackupRepositoryDamaged.class));
+
+  /**
+   * The scheduler decides whether these prevent a move. If so, they supply the cause and the fix.
+   */
+  static final List<ProblemEffect> CAUSES =
+      List.of(
+          onSource(FAILOVER, DeviceProblems.FenceDeviceFailed.class),
+          onTarget(FAILOVER, ServiceProblems.ResourceDegraded.class),
+          onEither(FAILOVER, ManagedVolumeProblems.VolumeSingleReplica.class),
+          onTarget(MIGRATION, ServiceProblems.ResourceDegraded.class),
+          onEither(MIGRATION, ManagedVolumeProblems.VolumeSingleReplica.class));
+
+  private ProblemEffects() {}
+
+  private static ProblemEffect onSource(
+      VerdictQuestion question, Class<? extends ProblemKind> kind) {
+    return new ProblemEffect(Coded.of(kind), question, AffectedSide.SOURCE);
+  }
+
+  private static ProblemEffect onTarget(
+      VerdictQuestion question, Class<? extends ProblemKind> kind) {
+    return new ProblemEffect(Coded.of(kind), question, AffectedSide.TARGET);
+  }
+
+  private static ProblemEffect onEither(
+      VerdictQuestion question, Class<? extends ProblemKind> kind) {
+    return new ProblemEffect(Coded.of(kind), question, AffectedSide.EITHER);
+  }
+
+  static VerdictReason reason(StatusProblem problem) {
+    return new VerdictReason(
+        problem.code().orElseThrow(),
+        problem.node(),
+        problem.text(),
+        problem.fixes().isEmpty()
+            ? List.of(Fix.hactl("explain", "--code", problem.code().orElseThrow().value()))
+            : problem.fixes());
+  }
+}
