@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -51,6 +52,7 @@ public final class Executor implements AutoCloseable {
   private final AtomicReference<PressureReading> pressure =
       new AtomicReference<>(new PressureReading(Pressure.now(), now()));
 
+  private final AtomicLong cancellations = new AtomicLong();
   private volatile Set<String> vmStorage = Set.of();
   private volatile Runnable beforeMigration = () -> {};
 
@@ -123,6 +125,7 @@ public final class Executor implements AutoCloseable {
    * operations that have already run continue, because they are read-only.
    */
   public void cancelQueued(String reason) {
+    cancellations.incrementAndGet();
     post(new ExecutorEvent.QueueCancelled(reason));
   }
 
@@ -283,8 +286,8 @@ public final class Executor implements AutoCloseable {
   }
 
   /** The final permission check before the agent is called. */
-  private boolean isAdmitted(ExecutorJob job) {
-    boolean permitted = job.repeat() || settings.permitted().test(job.request());
+  private boolean isAdmitted(ExecutorJob job, boolean canceled) {
+    boolean permitted = job.repeat() || (!canceled && settings.permitted().test(job.request()));
     List<ExecutorEffect> effects = step(new ExecutorEvent.AboutToBegin(job, permitted));
     tell(effects);
     boolean admitted = effects.contains(new ExecutorEffect.Begin(job));
@@ -341,10 +344,15 @@ public final class Executor implements AutoCloseable {
       }
     }
 
+    /** False if the queue was canceled meanwhile. */
+    private boolean prepareMigration() {
+      long earlier = cancellations.get();
+      beforeMigration.run();
+      return cancellations.get() == earlier;
+    }
+
     private void ask(ResourceAgent agent, Operation operation) {
-      if (operation == Operation.MIGRATE_TO) {
-        beforeMigration.run();
-      }
+      boolean canceled = operation == Operation.MIGRATE_TO && !prepareMigration();
       AgentCall call;
       try {
         AgentCall requested = call(agent, operation, action, term(job), output);
@@ -357,7 +365,7 @@ public final class Executor implements AutoCloseable {
       invoke(
           agent,
           call,
-          () -> isAdmitted(job),
+          () -> isAdmitted(job, canceled),
           result -> {
             if (operation == Operation.STOP) {
               escalate(escalation, agent, call, result);

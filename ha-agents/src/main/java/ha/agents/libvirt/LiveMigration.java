@@ -71,11 +71,11 @@ final class LiveMigration {
     this.job = new MigrationJob(source, uuid);
     this.settings = cluster.migrationSettings();
     this.nativeTransport = NativeTransport.to(host, settings);
-    String uri = call.parameter("migration-uri").orElse("qemu+ssh://%n/system?no_tty=1");
     this.target =
         new Virsh(
             call,
-            new LibvirtDriver(uri.replace("%n", host.contains(":") ? "[" + host + "]" : host)),
+            new LibvirtDriver(
+                VmParameters.migrationUri(call.parameter(VmParameters.MIGRATION_URI), host)),
             Virsh.LOCAL_RESPONSE_TIMEOUT.plus(call.share(10, Duration.ofMinutes(1))));
   }
 

@@ -16,6 +16,7 @@ public final class VmParameters {
   public static final String DEFINITION = "definition";
   private static final String NAME = "name";
   public static final String HOSTS = "migration-hosts";
+  public static final String MIGRATION_URI = "migration-uri";
   private static final String CHECK_MEMORY = "check-memory";
 
   /** A name that begins with '-' would be taken for an option. */
@@ -60,6 +61,13 @@ public final class VmParameters {
                     .filter(PLAIN.asMatchPredicate())
                     .orElse(host)
                 : host);
+  }
+
+  /** The URI of the libvirt daemon on {@code host}, from a value of {@link #MIGRATION_URI}. */
+  public static String migrationUri(Optional<String> template, String host) {
+    return template
+        .orElse("qemu+ssh://%n/system?no_tty=1")
+        .replace("%n", host.contains(":") ? "[" + host + "]" : host);
   }
 
   public static boolean checksMemory(AgentCall call) {

@@ -89,6 +89,17 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
+  void aMigrationThatIsCanceledDuringThePreparationNeverBegins() {
+    Executor executor = executor(4);
+    executor.beforeMigration(() -> executor.cancelQueued("canceled"));
+    executor.run(request("migrate_to", "a"));
+    await().until(() -> results.size() == 1);
+    executor.run(request("stop", "a"));
+    await().until(() -> results.size() == 2);
+    assertThat(agent.log).contains("stop a").doesNotContain("migrate_to a");
+  }
+
+  @Test
   void operationsAreSerialPerResourceAndParallelAcrossResources() {
     CountDownLatch gate = new CountDownLatch(1);
     agent.on("start a", until(gate));

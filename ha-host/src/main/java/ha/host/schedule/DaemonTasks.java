@@ -4,7 +4,9 @@ import ha.agents.command.MonoClock;
 import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.MonoTime;
 import ha.model.Term;
+import ha.model.ledger.ToolEvidence;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -60,6 +62,14 @@ public final class DaemonTasks implements AutoCloseable {
     PeriodicTask task = scheduler.onRequest(name, urgency, work);
     tasks.add(task);
     return task;
+  }
+
+  /** Adds a publisher that ends with the other tasks. */
+  public EvidencePublisher evidence(
+      ToolEvidence evidence, BiConsumer<String, Optional<String>> attributes) {
+    var publisher = new EvidencePublisher(evidence, scheduler, InstantSource.system(), attributes);
+    tasks.add(publisher.expiry);
+    return publisher;
   }
 
   /** Adds a task that runs now and then repeatedly. */

@@ -1,6 +1,7 @@
 package ha.host.schedule;
 
 import ha.agents.command.MonoClock;
+import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
@@ -84,6 +85,10 @@ public final class TaskScheduler {
     TaskScheduler scheduler = new TaskScheduler(MonoClock.SYSTEM, pool);
     scheduler.timer = Thread.ofPlatform().daemon().name("task-timer").start(scheduler::runTimer);
     return scheduler;
+  }
+
+  public MonoTime now() {
+    return clock.now();
   }
 
   /** Adds a task that first runs at the next multiple of {@code interval}, or on request. */

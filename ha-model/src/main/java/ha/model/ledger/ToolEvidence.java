@@ -14,7 +14,10 @@ public enum ToolEvidence {
   DRBD_TOOLS("drbd-tools"),
   /** The hypervisor has answered the start checks for the VMs that could move to the node. */
   VM_START("vm-start"),
-  /** The node has tried the logins for the migrations of its VMs. */
+  /**
+   * The node has reached the peer's hypervisor as a migration does, for the VMs with {@code
+   * ssh-setup}.
+   */
   MIGRATION_LOGIN("migration-login");
 
   /** Checks run more often, but each new time is a log entry. */

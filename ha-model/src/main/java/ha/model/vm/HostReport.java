@@ -17,6 +17,12 @@ public final class HostReport {
   /** Present while the node does not know yet whether it could start one of the VMs. */
   public static final String UNCHECKED = "#vms-unchecked";
 
+  /**
+   * Present while the node's checks of the VMs keep ending without a result. The scheduler ignores
+   * it.
+   */
+  public static final String STALLED = "#vm-check-stalled";
+
   public static final String SAME_UUID =
       "the nodes have the same host UUID, so libvirt refuses live migration between them";
   public static final String UUID_FIX =

@@ -8,18 +8,22 @@ import ha.api.Replica;
 import ha.host.drbd.DrbdDriver;
 import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.DaemonTasks;
+import ha.host.schedule.EvidencePublisher;
 import ha.host.schedule.PeriodicTask;
 import ha.host.schedule.TaskScheduler.Urgency;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ToolEvidence;
 import ha.model.volume.DrbdToolFault;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
@@ -41,6 +45,8 @@ public final class DrbdToolCheck {
   private final NodeName self;
   private final StorageHost host;
   private final BiConsumer<String, Optional<String>> attributes;
+  private final DaemonTasks tasks;
+  private final EvidencePublisher evidence;
   private final PeriodicTask task;
 
   // Used by one run at a time.
@@ -55,6 +61,8 @@ public final class DrbdToolCheck {
     this.self = self;
     this.host = host;
     this.attributes = attributes;
+    this.tasks = tasks;
+    this.evidence = tasks.evidence(ToolEvidence.DRBD_TOOLS, attributes);
     this.task =
         tasks.repeatWhile("drbdadm-check", INTERVAL, Urgency.DEFERRABLE, this::isNeeded, this::run);
   }
@@ -65,31 +73,59 @@ public final class DrbdToolCheck {
       StorageHost host,
       DaemonTasks tasks,
       BiConsumer<String, Optional<String>> attributes) {
-    var _ = new DrbdToolCheck(self, host, tasks, attributes);
+    tasks.onChange(new DrbdToolCheck(self, host, tasks, attributes)::changed);
   }
 
   /** A report must also be withdrawn after the last replica has stopped. */
   private boolean isNeeded(CoreSnapshot state) {
-    SortedMap<String, String> own = state.record().attributes().get(self);
-    return own != null && (hasAny(own, Replica.PREFIX) || hasAny(own, DrbdToolFault.PREFIX));
+    return !ownAttributes(state, Replica.PREFIX).isEmpty()
+        || !ownAttributes(state, DrbdToolFault.PREFIX).isEmpty();
   }
 
-  private static boolean hasAny(SortedMap<String, String> attributes, String prefix) {
-    return !attributes.subMap(prefix, prefix + Character.MAX_VALUE).isEmpty();
+  /** The first replica starts the task. Further ones are checked early, and together. */
+  private void changed(CoreSnapshot before, CoreSnapshot after) {
+    if (isNeeded(before)
+        && !ownAttributes(before, Replica.PREFIX)
+            .containsAll(ownAttributes(after, Replica.PREFIX))) {
+      task.runAfter(CONFIRMATION);
+    }
+  }
+
+  private Set<String> ownAttributes(CoreSnapshot state, String prefix) {
+    SortedMap<String, String> own = state.record().attributes().get(self);
+    return own == null ? Set.of() : own.subMap(prefix, prefix + Character.MAX_VALUE).keySet();
   }
 
   private void run(CoreSnapshot state) throws InterruptedException {
+    MonoTime began = tasks.now();
+    Map<ResourceId, String> replicas = runningReplicas(state);
     Map<ResourceId, String> found;
     try {
-      found = faults(runningReplicas(state));
+      found = faults(replicas);
     } catch (TimeoutException e) {
-      return; // An overloaded host proves neither a fault nor its end.
+      // A brief overload proves neither a fault nor its end.
+      if (evidence.missed(began)) {
+        replicas.replaceAll(
+            (resource, _) -> reported.getOrDefault(resource, "drbdadm has timed out repeatedly"));
+        previous = replicas;
+        report(replicas);
+      }
+      return;
     }
     Map<ResourceId, String> confirmed = new TreeMap<>(found);
-    if (confirmed.keySet().retainAll(previous.keySet())) {
+    confirmed.keySet().retainAll(previous.keySet());
+    previous = found;
+    report(confirmed);
+    if (replicas.isEmpty()) {
+      evidence.reset();
+    } else if (confirmed.equals(found)) {
+      evidence.completed();
+    } else {
       task.runAfter(CONFIRMATION);
     }
-    previous = found;
+  }
+
+  private void report(Map<ResourceId, String> confirmed) {
     if (!confirmed.equals(reported)) {
       reported.keySet().stream()
           .filter(resource -> !confirmed.containsKey(resource))

@@ -6,6 +6,7 @@ import ha.host.schedule.VirtualTasks;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.ToolEvidence;
 import ha.model.volume.DrbdToolFault;
 import ha.model.volume.ManagedVolume;
 import ha.model.yaml.YamlReader;
@@ -90,6 +91,40 @@ final class DrbdToolCheckTest {
     set("drbd-db", Optional.empty());
     set("drbd-web", Optional.empty());
     assertThat(after(30)).isEmpty();
+  }
+
+  private boolean hasEvidence() {
+    return ToolEvidence.DRBD_TOOLS.checkedAt(ALICE, record).isPresent();
+  }
+
+  @Test
+  void repeatedTimeoutsAreAFaultAndEndTheEvidence() {
+    after(0);
+    assertThat(hasEvidence()).isTrue();
+    Runnable recover = host.timeOut("dump");
+    assertThat(after(125)).hasSize(2);
+    assertThat(hasEvidence()).isFalse();
+    recover.run();
+    assertThat(after(30)).isEmpty();
+    assertThat(hasEvidence()).isTrue();
+  }
+
+  @Test
+  void theEvidenceWaitsForTheConfirmationOfAFault() {
+    syntaxError();
+    after(2);
+    assertThat(hasEvidence()).isFalse();
+    assertThat(after(5)).hasSize(2);
+    assertThat(hasEvidence()).isTrue();
+  }
+
+  @Test
+  void aNewReplicaIsCheckedEarly() {
+    set("drbd-db", Optional.empty());
+    after(1);
+    host.delete("/etc/drbd.d/db.res");
+    set("drbd-db", Optional.of("resource=db role=Secondary"));
+    assertThat(after(12)).hasSize(1);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package ha.vm.ssh;
 
 import ha.api.job.CloudInitSettings;
+import ha.host.ToolText;
 import ha.model.NodeName;
 import ha.model.job.JobResult.SshIdentity;
 import ha.storage.host.StorageTools;
@@ -119,12 +120,24 @@ public record MigrationSsh(StorageTools tools, SshEnd own, SshEnd peer, String d
     }
   }
 
-  Optional<String> loginError() throws InterruptedException {
+  private Optional<String> loginError() throws InterruptedException {
+    return error(tools, TIMEOUT, command(peer, Duration.ofSeconds(30), List.of("true")));
+  }
+
+  static List<String> command(SshEnd peer, Duration connectTimeout, List<String> remote) {
+    return ToolText.concat(
+        List.of(
+            "ssh",
+            "-oBatchMode=yes",
+            "-oConnectTimeout=" + connectTimeout.toSeconds(),
+            "root@" + peer.address()),
+        remote);
+  }
+
+  static Optional<String> error(StorageTools tools, Duration timeout, List<String> command)
+      throws InterruptedException {
     try {
-      tools.run(
-          TIMEOUT,
-          List.of(
-              "ssh", "-oBatchMode=yes", "-oConnectTimeout=30", "root@" + peer.address(), "true"));
+      tools.run(timeout, command);
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(String.valueOf(e.getMessage()));

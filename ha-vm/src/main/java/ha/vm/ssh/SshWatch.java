@@ -1,9 +1,11 @@
 package ha.vm.ssh;
 
+import ha.agents.vm.VmParameters;
 import ha.api.Replica;
 import ha.api.job.VolumeRequest;
 import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.DaemonTasks;
+import ha.host.schedule.EvidencePublisher;
 import ha.host.schedule.PeriodicTask;
 import ha.host.schedule.TaskScheduler;
 import ha.model.Formats;
@@ -11,8 +13,11 @@ import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.AttributeSet;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.ToolEvidence;
+import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
 import ha.storage.host.ReplicationLinks;
 import ha.storage.host.StorageHost;
@@ -40,8 +45,19 @@ public final class SshWatch {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration INTERVAL = Duration.ofSeconds(30);
 
-  /** Each login appears in the other node's log. */
-  private static final Duration VALID = Duration.ofMinutes(5);
+  /**
+   * The longest time that still finds a fault within two minutes. Each login starts processes on
+   * the other node and appears in its log.
+   */
+  private static final Duration VALID = Duration.ofSeconds(90);
+
+  /** A rejected key shows quickly, and no other fault can be repaired by waiting. */
+  private static final Duration MAX_WAIT_FOR_CHECK = Duration.ofSeconds(10);
+
+  private static final Duration MAX_WAIT_FOR_REPAIR = Duration.ofSeconds(50);
+
+  /** Queued migrations must not repeat a wait that has not helped. */
+  private static final Duration AFTER_FUTILE_WAIT = Duration.ofMinutes(10);
 
   private static final Duration BETWEEN_REPAIRS = Duration.ofHours(1);
 
@@ -49,8 +65,6 @@ public final class SshWatch {
 
   /** A login that worked with these {@link SshFiles} of both nodes. */
   private record LoginProof(MonoTime at, String ownFiles, Optional<String> peerFiles) {}
-
-  private record PeerLogin(MigrationSsh.SshEnd own, MigrationSsh.SshEnd peer, Incarnation life) {}
 
   private final NodeName self;
   private final StorageHost host;
@@ -60,14 +74,20 @@ public final class SshWatch {
   private final BiConsumer<String, String> setAttribute;
   private final PeriodicTask task;
   private final Set<CountDownLatch> waiting = ConcurrentHashMap.newKeySet();
+  private final EvidencePublisher evidence;
   private volatile boolean leaving;
+  private volatile boolean repairStarted;
+
+  // The latest check for migrations. Guarded by this.
+  private CountDownLatch shared = new CountDownLatch(0);
+  private MonoTime sharedUntil;
 
   // Used by the task.
-  private final Map<PeerLogin, LoginProof> proofs = new HashMap<>();
-  private final Map<PeerLogin, MonoTime> nextRepair = new HashMap<>();
+  private final Map<MigrationPath, LoginProof> proofs = new HashMap<>();
+  private final Map<MigrationPath, MonoTime> nextRepair = new HashMap<>();
   private List<CountDownLatch> served = List.of();
   private String ownFiles = "";
-  private boolean repairStarted;
+  private volatile boolean failing;
 
   /** Schedules the checks. {@code start} returns whether the leader has accepted a job. */
   public SshWatch(
@@ -83,6 +103,11 @@ public final class SshWatch {
     this.start = start;
     this.report = report;
     this.setAttribute = setAttribute;
+    sharedUntil = tasks.now();
+    evidence =
+        tasks.evidence(
+            ToolEvidence.MIGRATION_LOGIN,
+            (name, time) -> setAttribute.accept(name, time.orElse("none")));
     task =
         tasks.repeatWhile(
             "migration-logins", INTERVAL, TaskScheduler.Urgency.URGENT, this::isNeeded, this::run);
@@ -90,26 +115,57 @@ public final class SshWatch {
   }
 
   /**
-   * Checks and repairs the logins before a migration. Returns at the limit, whatever the result,
-   * and immediately if no VM could migrate. Thread-safe.
+   * Checks and repairs the logins before a migration, unless that has just been done for another
+   * one. Returns immediately if no VM could migrate. Thread-safe.
    */
-  public void prepare(Supplier<Duration> limit) throws InterruptedException {
-    CountDownLatch done = requestCheck();
-    try {
-      if (done.getCount() > 0 && !done.await(limit.get().toMillis(), TimeUnit.MILLISECONDS)) {
-        LOG.warn(
-            "the check of the SSH login for live migration has not finished; continuing without"
-                + " it");
+  public void prepare() throws InterruptedException {
+    prepare(MAX_WAIT_FOR_CHECK);
+  }
+
+  void prepare(Duration checkLimit) throws InterruptedException {
+    CountDownLatch done = sharedCheck();
+    if (done.getCount() == 0) {
+      return;
+    }
+    boolean ended = await(done, checkLimit) || (repairStarted && await(done, MAX_WAIT_FOR_REPAIR));
+    if (!ended) {
+      abandon(done);
+    }
+    if (!ended || failing) {
+      synchronized (this) {
+        sharedUntil = tasks.now().plus(AFTER_FUTILE_WAIT);
       }
-    } finally {
-      waiting.remove(done);
     }
   }
 
-  /** Like {@link #prepare}. Later migrations do not wait, because a shutdown has a deadline. */
+  synchronized CountDownLatch sharedCheck() {
+    if (shared.getCount() == 0 && !tasks.now().before(sharedUntil)) {
+      shared = requestCheck();
+      sharedUntil = tasks.now().plus(VALID);
+    }
+    return shared;
+  }
+
+  /**
+   * Always makes a new check, because a VM whose migration fails is shut down. Later migrations do
+   * not wait, because a shutdown has a deadline.
+   */
   public void prepareToLeave(Supplier<Duration> limit) throws InterruptedException {
-    prepare(limit);
+    CountDownLatch done = requestCheck();
+    if (done.getCount() > 0 && !await(done, limit.get())) {
+      abandon(done);
+    }
     leaving = true;
+  }
+
+  private static boolean await(CountDownLatch done, Duration limit) throws InterruptedException {
+    return done.await(limit.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void abandon(CountDownLatch done) {
+    LOG.warn(
+        "the check of the SSH login for live migration has not finished; continuing without it");
+    release(done);
   }
 
   CountDownLatch requestCheck() {
@@ -131,7 +187,8 @@ public final class SshWatch {
   private void changed(CoreSnapshot before, CoreSnapshot after) {
     if (!isNeeded(after)) {
       report.accept(List.of());
-    } else if (!before.record().volumes().equals(after.record().volumes())) {
+    } else if (!before.record().volumes().equals(after.record().volumes())
+        || !before.record().members().equals(after.record().members())) {
       task.runSoon();
     }
     if (!waiting.isEmpty() && !couldMigrate(after)) {
@@ -178,46 +235,55 @@ public final class SshWatch {
   }
 
   private void checkAll(CoreSnapshot state) throws InterruptedException {
-    Map<PeerLogin, ResourceId> logins = logins(state);
+    Map<MigrationPath, ResourceId> logins = logins(state);
     String files = logins.isEmpty() ? ownFiles : SshFiles.digest(host);
     if (!files.equals(ownFiles)) {
       ownFiles = files;
       setAttribute.accept(SshFiles.ATTRIBUTE, files);
     }
+    proofs.keySet().retainAll(logins.keySet());
     proofs.entrySet().removeIf(one -> !isValid(one.getKey(), one.getValue(), state.record()));
     nextRepair.values().removeIf(end -> end.before(tasks.now()));
+    boolean due = !proofs.keySet().containsAll(logins.keySet());
     List<String> problems = new ArrayList<>();
-    for (Map.Entry<PeerLogin, ResourceId> login : logins.entrySet()) {
+    for (Map.Entry<MigrationPath, ResourceId> login : logins.entrySet()) {
       if (!proofs.containsKey(login.getKey())) {
         check(login.getKey(), login.getValue(), state.record()).ifPresent(problems::add);
       }
     }
     report.accept(problems);
+    // Only a success is evidence, because some failures are reported later or as a failed link.
+    failing = !proofs.keySet().containsAll(logins.keySet());
+    if (failing || logins.isEmpty()) {
+      evidence.reset();
+    } else if (due) {
+      evidence.completed();
+    }
+    proofs.values().forEach(proof -> task.runAfter(proof.at().plus(VALID).since(tasks.now())));
   }
 
-  private boolean isValid(PeerLogin login, LoginProof proof, ClusterRecord record) {
-    return !proof.at().plus(VALID).before(tasks.now())
+  private boolean isValid(MigrationPath login, LoginProof proof, ClusterRecord record) {
+    return tasks.now().before(proof.at().plus(VALID))
         && proof.ownFiles().equals(ownFiles)
         && proof.peerFiles().equals(peerFiles(login, record));
   }
 
-  private static Optional<String> peerFiles(PeerLogin login, ClusterRecord record) {
+  private static Optional<String> peerFiles(MigrationPath login, ClusterRecord record) {
     return Optional.ofNullable(record.attributes().get(login.peer().node()))
         .map(all -> all.get(SshFiles.ATTRIBUTE));
   }
 
-  private Optional<String> check(PeerLogin login, ResourceId volume, ClusterRecord record)
+  private Optional<String> check(MigrationPath login, ResourceId volume, ClusterRecord record)
       throws InterruptedException {
-    Optional<String> error =
-        new MigrationSsh(
-                new StorageTools(host), login.own(), login.peer(), MigrationKeys.SSH_DIRECTORY)
-            .loginError();
+    MonoTime began = tasks.now();
+    Optional<MigrationPath.PathFault> error = login.test(new StorageTools(host), failing);
     if (error.isEmpty()) {
-      proofs.put(login, new LoginProof(tasks.now(), ownFiles, peerFiles(login, record)));
+      proofs.put(login, new LoginProof(began, ownFiles, peerFiles(login, record)));
       nextRepair.remove(login);
-      return error;
+
+      return Optional.empty();
     }
-    if (MigrationSsh.needsSetup(error.get())
+    if (error.get().needsSetup()
         && !nextRepair.containsKey(login)
         && start.test(new VolumeRequest.SetUpSsh(volume))) {
       nextRepair.put(login, tasks.now().plus(BETWEEN_REPAIRS));
@@ -229,15 +295,20 @@ public final class SshWatch {
         Replica.of(record.attributes(), volume, self).stream()
             .flatMap(own -> own.peers().stream())
             .anyMatch(Replica.Peer::isConnected);
-    return error
-        .filter(_ -> connected)
-        .map(cause -> "root cannot log in to %s (%s)".formatted(login.peer().node(), cause));
+    return error.filter(_ -> connected).map(MigrationPath.PathFault::text);
   }
 
   /** Each login with one of the volumes whose VM needs it. */
-  private Map<PeerLogin, ResourceId> logins(CoreSnapshot state) {
-    Map<PeerLogin, ResourceId> logins = new LinkedHashMap<>();
+  private Map<MigrationPath, ResourceId> logins(CoreSnapshot state) {
+    Map<MigrationPath, ResourceId> logins = new LinkedHashMap<>();
     var links = new ReplicationLinks(state.definitions().orElseThrow(), state.record());
+    Map<ResourceId, String> uris = new HashMap<>();
+    links
+        .definitions()
+        .primitives()
+        .forEach(vm ->
+            AttributeSet.first(vm.parameters(), VmParameters.MIGRATION_URI)
+                .ifPresent(uri -> uris.put(vm.id(), uri)));
     links
         .definitions()
         .vms()
@@ -260,10 +331,12 @@ public final class SshWatch {
               && !state.inMaintenance(peer.node())
               && !peer.address().startsWith("127.")) {
             logins.putIfAbsent(
-                new PeerLogin(
+                new MigrationPath(
                     new MigrationSsh.SshEnd(self, own.address()),
                     new MigrationSsh.SshEnd(peer.node(), peer.address()),
-                    life),
+                    life,
+                    spec.hypervisor() == HypervisorType.XEN,
+                    Optional.ofNullable(uris.get(name))),
                 volume.name());
           }
         });

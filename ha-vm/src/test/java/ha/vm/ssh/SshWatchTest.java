@@ -3,7 +3,9 @@ package ha.vm.ssh;
 import static ha.jobs.TestLeader.ALICE;
 import static ha.jobs.TestLeader.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.agents.command.CommandOutcome;
 import ha.api.Refusal;
 import ha.api.job.VolumeRequest;
 import ha.host.schedule.VirtualTasks;
@@ -11,6 +13,8 @@ import ha.jobs.TestLeader;
 import ha.model.Incarnation;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.ToolEvidence;
+import ha.model.yaml.YamlReader;
 import ha.storage.simulated.SimulatedHost;
 import ha.vm.VmCluster;
 import java.time.Duration;
@@ -40,13 +44,20 @@ final class SshWatchTest {
   private final List<String> problems = new ArrayList<>();
   private final List<String> digests = new ArrayList<>();
   private final SshWatch watch =
-      new SshWatch(
-          ALICE,
-          host,
-          daemon.tasks,
-          repairs::add,
-          problems::addAll,
-          (_, value) -> digests.add(value));
+      new SshWatch(ALICE, host, daemon.tasks, repairs::add, problems::addAll, this::set);
+  private boolean hasEvidence;
+
+  private void set(String name, String value) {
+    if (name.equals(ToolEvidence.MIGRATION_LOGIN.attribute())) {
+      hasEvidence = value.matches("[0-9]+");
+    } else {
+      digests.add(value);
+    }
+  }
+
+  private Runnable breakLogin(String error) {
+    return host.intercept((_, _) -> new CommandOutcome.Exited(255, error, Duration.ZERO));
+  }
 
   @BeforeEach
   void logInOnce() throws Refusal {
@@ -58,14 +69,16 @@ final class SshWatchTest {
                 ALICE,
                 new TreeMap<>(Map.of(ALICE, new Incarnation(1), BOB, new Incarnation(1))))));
     cluster.create(VmCluster.WEB);
-    host.install(_ -> "", "ssh");
+    host.install(_ -> "", "ssh", "virsh");
     publish();
   }
 
   @Test
-  void unchangedFilesCauseNoLoginAndNoLogEntry() {
+  void aHealthyPathCostsOneLoginEvery90Seconds() {
+    assertThat(hasEvidence).isTrue();
     daemon.pass(Duration.ofMinutes(4));
-    assertThat(host.commands()).hasSize(1);
+    assertThat(hasEvidence).isTrue();
+    assertThat(host.commands()).hasSize(3).allMatch(call -> call.line().contains("qemu+ssh://"));
     assertThat(digests).hasSize(1);
   }
 
@@ -88,7 +101,7 @@ final class SshWatchTest {
 
   @Test
   void newHostKeysOfThePeerAreRepaired() {
-    host.answer("ssh", 255, NEW_KEYS);
+    breakLogin(NEW_KEYS);
     leader.setAttribute(BOB, SshFiles.ATTRIBUTE, Optional.of("changed"));
     publish();
     daemon.pass(Duration.ofMinutes(1));
@@ -98,7 +111,7 @@ final class SshWatchTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aMigrationWaitsForOneRepair(boolean helps) throws Refusal {
-    Runnable fix = host.answer("ssh", 255, NEW_KEYS);
+    Runnable fix = breakLogin(NEW_KEYS);
     CountDownLatch done = watch.requestCheck();
     daemon.pass(Duration.ofSeconds(1));
     assertThat(repairs).hasSize(1);
@@ -116,6 +129,64 @@ final class SshWatchTest {
     assertThat(done.getCount()).isZero();
     assertThat(repairs).hasSize(1);
     assertThat(problems).hasSize(helps ? 0 : 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFaultThatChangesNoFileIsReported(boolean loginWorks) {
+    daemon.pass(Duration.ofSeconds(5));
+    watch.requestCheck();
+    daemon.pass(Duration.ofSeconds(1));
+    Runnable fix =
+        loginWorks
+            ? host.answer("virsh", 1, "nc: not found")
+            : breakLogin("connect to host bob: Connection timed out");
+    daemon.pass(Duration.ofSeconds(90));
+    assertThat(problems)
+        .singleElement()
+        .asString()
+        .contains(loginWorks ? "nc: not found" : "cannot log in");
+    assertThat(repairs).isEmpty();
+    assertThat(hasEvidence).isFalse();
+    fix.run();
+    daemon.pass(Duration.ofSeconds(30));
+    assertThat(hasEvidence).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "hypervisor: xen, xl info",
+    "with: {migration-uri: \"qemu+tls://%n/system\"}, qemu+tls://"
+  })
+  void theCheckFollowsTheSettingsOfTheVm(String setting, String command) {
+    String yaml = TestLeader.YAML + "vms:\n  web: {disks: {root: {size: 1G}}, " + setting + "}\n";
+    daemon.publish(YamlReader.definitionsIn("test", yaml).orElseThrow(), leader.record);
+    daemon.pass(Duration.ofSeconds(30));
+    assertThat(host.commands().getLast().line()).contains(command);
+  }
+
+  @Test
+  void queuedMigrationsShareOneCheckEvenIfTheFirstIsInterrupted() {
+    host.clearCommands();
+    Thread.currentThread().interrupt();
+    assertThatThrownBy(watch::prepare).isInstanceOf(InterruptedException.class);
+    CountDownLatch second = watch.sharedCheck();
+    assertThat(second.getCount()).isOne();
+    for (int vm = 0; vm < 20; vm++) {
+      daemon.pass(Duration.ofSeconds(4));
+      assertThat(watch.sharedCheck().getCount()).isZero();
+    }
+    assertThat(host.commands()).hasSize(1);
+    daemon.pass(Duration.ofMinutes(1));
+    assertThat(watch.sharedCheck().getCount()).isOne();
+  }
+
+  @Test
+  void aCheckThatHangsDelaysOnlyTheFirstMigration() throws InterruptedException {
+    watch.prepare(Duration.ofMillis(1));
+    assertThat(watch.sharedCheck().getCount()).isZero();
+    daemon.pass(Duration.ofMinutes(5));
+    assertThat(watch.sharedCheck().getCount()).isZero();
   }
 
   @Test

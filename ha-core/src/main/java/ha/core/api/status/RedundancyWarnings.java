@@ -70,6 +70,7 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
                   StatusProblem.of(
                       Severity.WARNING, node, new DeviceProblems.FenceDiskUnreadable(node))));
       found.addAll(DrbdadmFails.in(situation));
+      found.addAll(VmCheckStalled.in(situation));
       found.addAll(unsuitableNodes());
       found.addAll(DuplicateHostUuid.in(situation));
     }

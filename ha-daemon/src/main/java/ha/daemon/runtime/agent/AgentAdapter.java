@@ -207,11 +207,11 @@ public final class AgentAdapter implements AutoCloseable {
     requests.execute(() -> what.accept(executor));
   }
 
-  /** Delays each live migration for at most a minute. */
+  /** Live migrations wait briefly for a check of their login, and for its repair. */
   public void checkBeforeMigrations(SshWatch logins) {
     executor.beforeMigration(() -> {
       try {
-        logins.prepare(() -> Duration.ofMinutes(1));
+        logins.prepare();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

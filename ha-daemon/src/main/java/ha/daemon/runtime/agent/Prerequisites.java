@@ -1,22 +1,27 @@
 package ha.daemon.runtime.agent;
 
 import ha.agents.AgentResult;
+import ha.agents.command.MonoClock;
 import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.api.NodeNeeds.Need;
 import ha.core.api.config.ClusterMounts;
 import ha.core.controller.event.CoreEvent;
+import ha.host.schedule.EvidencePublisher;
 import ha.host.schedule.PeriodicTask;
 import ha.host.schedule.TaskScheduler;
+import ha.model.MonoTime;
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ToolEvidence;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.CannotRun;
 import ha.model.vm.HostReport;
 import ha.model.vm.StartObstacle;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +75,11 @@ final class Prerequisites {
   /** The VMs whose first check has no result yet. */
   private final Set<ResourceId> unchecked = new TreeSet<>();
 
+  /** The VMs whose check has had a result since the evidence was last complete. */
+  private final Set<ResourceId> answered = new TreeSet<>();
+
+  private final EvidencePublisher evidence;
+  private final MonoClock clock;
   private boolean uncheckedReported;
   private final AtomicBoolean measurementQueued = new AtomicBoolean();
   private final Map<ResourceId, String> reported = new TreeMap<>();
@@ -85,6 +95,9 @@ final class Prerequisites {
       TaskScheduler scheduler) {
     this.rechecks =
         scheduler.onRequest("prerequisites", TaskScheduler.Urgency.DEFERRABLE, this::recheck);
+    this.evidence =
+        new EvidencePublisher(ToolEvidence.VM_START, scheduler, InstantSource.system(), vms::set);
+    this.clock = scheduler::now;
     this.vms = vms;
     this.validator = validator;
     this.threads = threads;
@@ -128,7 +141,9 @@ final class Prerequisites {
   private synchronized void track(PlannedAction.Operation action, AgentResult result) {
     boolean ok = result instanceof AgentResult.Ok;
     if (result instanceof AgentResult.NotRunning || (ok && action.operation().equals("stop"))) {
-      runningVms.remove(action.base());
+      if (runningVms.remove(action.base())) {
+        renewEvidence(action.base());
+      }
     } else if (ok && List.of("start", "migrate_from", "monitor").contains(action.operation())) {
       runningVms.add(action.base());
       withdraw(action.base());
@@ -179,6 +194,7 @@ final class Prerequisites {
 
   /** Validates the reported resources again, and all VMs that could fail over to this node. */
   void recheck() {
+    MonoTime began = clock.now();
     VmChecks.CheckRound round = vms.round();
     try {
       boolean answers = round.measure(allVms());
@@ -187,10 +203,37 @@ final class Prerequisites {
           check(need, round);
         }
       }
+      publishEvidence(answers, began);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     endRechecksIfUnused();
+  }
+
+  private synchronized void publishEvidence(boolean hypervisorAnswers, MonoTime began) {
+    List<ResourceId> candidates =
+        due().stream().filter(VmChecks::isVm).map(Need::resource).toList();
+    boolean complete = hypervisorAnswers && answered.containsAll(candidates);
+    if (complete || candidates.isEmpty()) {
+      vms.set(HostReport.STALLED, Optional.empty());
+    } else if (evidence.missed(began)) {
+      vms.set(HostReport.STALLED, Optional.of("true"));
+    }
+    if (allVms().isEmpty()) {
+      evidence.reset();
+    } else if (complete) {
+      answered.clear();
+      evidence.completed();
+    }
+  }
+
+  /** The earlier checks do not cover a VM that is new, has changed or has left this node. */
+  private void renewEvidence(ResourceId vm) {
+    if (!runningVms.contains(vm)) {
+      answered.remove(vm);
+      evidence.reset();
+      rechecks.runSoon();
+    }
   }
 
   /** Follows a new configuration. A changed resource is not probed again, so it is checked here. */
@@ -259,6 +302,7 @@ final class Prerequisites {
     if (why.isEmpty()) {
       if (lacks.stream().noneMatch(lack -> lack.is(StartObstacle.Cause.UNCHECKED))) {
         withdraw(id);
+        answered.add(id);
       }
       return;
     }
@@ -272,6 +316,7 @@ final class Prerequisites {
       rechecks.repeatEvery(RECHECK);
       loop.accept(new CoreEvent.AttributeSet(CannotRun.attribute(id), Optional.of(why)));
     }
+    answered.add(id);
     checked(id);
   }
 
@@ -301,6 +346,7 @@ final class Prerequisites {
     needs.put(need.resource(), need);
     if (VmChecks.isVm(need)) {
       rechecks.repeatEvery(RECHECK);
+      renewEvidence(need.resource());
     }
   }
 
@@ -332,5 +378,6 @@ final class Prerequisites {
 
   void close() {
     rechecks.cancel();
+    evidence.close();
   }
 }

@@ -167,7 +167,8 @@ final class VmChecks {
         .orElse(mib);
   }
 
-  private synchronized void set(String name, Optional<String> value) {
+  /** Sets or removes an attribute of this node, unless it is unchanged. */
+  synchronized void set(String name, Optional<String> value) {
     if (!value.equals(Optional.ofNullable(published.get(name)))) {
       value.ifPresentOrElse(text -> published.put(name, text), () -> published.remove(name));
       loop.accept(new CoreEvent.AttributeSet(name, value));

@@ -3,21 +3,25 @@ package ha.daemon.runtime.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentResult;
-import ha.agents.command.MonoClock;
 import ha.api.NodeNeeds.Need;
 import ha.core.api.InlineVmSamples;
 import ha.core.controller.event.CoreEvent;
-import ha.host.schedule.TaskScheduler;
+import ha.host.schedule.VirtualTasks;
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.definition.Definitions;
+import ha.model.ledger.ToolEvidence;
 import ha.model.plan.PlannedAction;
+import ha.model.plan.Reason;
+import ha.model.snapshot.OcfExitCode;
 import ha.model.vm.HostReport;
 import ha.model.vm.StartObstacle;
 import ha.policy.Scheduler;
 import ha.policy.whatif.WhatIf;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,19 +35,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The regular check of the VMs that could fail over to a node. */
 final class VmChecksTest {
   private static final String REPORT = "#cannot-run/web";
+  private static final String EVIDENCE = ToolEvidence.VM_START.attribute();
   private static final String YAML = InlineVmSamples.yaml("libvirt");
 
+  private final VirtualTasks daemon = new VirtualTasks();
   private final SpareHost host = new SpareHost();
   private final Map<String, String> attributes = new HashMap<>();
   private final VmChecks checks =
       new VmChecks(host, Path.of("/run"), _ -> Optional.of(InlineVmSamples.XML), this::sent);
   private final Prerequisites prerequisites =
-      new Prerequisites(
-          _ -> AgentResult.OK,
-          checks,
-          Runnable::run,
-          this::sent,
-          new TaskScheduler(MonoClock.SYSTEM, Runnable::run));
+      new Prerequisites(_ -> AgentResult.OK, checks, Runnable::run, this::sent, daemon.scheduler);
 
   private void sent(CoreEvent event) {
     CoreEvent.AttributeSet set = (CoreEvent.AttributeSet) event;
@@ -153,6 +154,54 @@ final class VmChecksTest {
     host.hung = true;
     prerequisites.recheck();
     assertThat(attributes).doesNotContainKeys(REPORT, HostReport.MEMORY);
+  }
+
+  @Test
+  void aHypervisorThatStaysHungIsReportedWithoutABan() {
+    probe(YAML, AgentResult.NOT_RUNNING);
+    daemon.pass(Duration.ofSeconds(1));
+    host.hung = true;
+    daemon.pass(Duration.ofSeconds(60));
+    assertThat(attributes).containsKey(EVIDENCE).doesNotContainKey(HostReport.STALLED);
+    daemon.pass(Duration.ofSeconds(60));
+    assertThat(attributes).containsKey(HostReport.STALLED).doesNotContainKeys(EVIDENCE, REPORT);
+    host.hung = false;
+    daemon.pass(Duration.ofSeconds(30));
+    assertThat(attributes).containsKey(EVIDENCE).doesNotContainKey(HostReport.STALLED);
+  }
+
+  @Test
+  void aVmThatHasLeftIsCheckedBeforeTheEvidenceReturns() {
+    host.files.remove("/iso/a.iso");
+    probe(YAML, AgentResult.OK);
+    daemon.pass(Duration.ofSeconds(1));
+    assertThat(attributes).containsKey(EVIDENCE);
+
+    Need web = need("web", "vm", "web");
+    prerequisites.ended(
+        new PlannedAction.Operation(
+            web.resource(),
+            web.resource(),
+            web.agent(),
+            "stop",
+            new NodeName("alice"),
+            Duration.ZERO,
+            Duration.ofMinutes(1),
+            false,
+            OcfExitCode.OK,
+            web.parameters(),
+            new TreeMap<>(),
+            web.environment(),
+            Optional.empty(),
+            Optional.empty(),
+            0,
+            false,
+            Reason.of("test", "moved")),
+        AgentResult.OK,
+        () -> {});
+    assertThat(attributes).doesNotContainKeys(EVIDENCE, REPORT);
+    daemon.pass(Duration.ofSeconds(1));
+    assertThat(attributes).containsKeys(EVIDENCE, REPORT);
   }
 
   @Test
