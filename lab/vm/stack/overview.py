@@ -44,9 +44,10 @@ def new_token(run: Run, name: str, options: str) -> str:
 
 def as_owner(user: ConsoleUser) -> None:
     browser = user.browser
-    answers = ("6 of 8 VMs running", "All VMs are replicated", "All VMs are backed up", "Busiest VM", "Another VM fits")
+    answers = ("6 of 8 VMs running", "All VMs are replicated", "Busiest VM", "Another VM fits")
     for answer in (*answers, "Failover is ready"):
         browser.await_text(".verdict", answer)
+    browser.await_text(".protection", "Failover: yes.*Restore: (yes|not verified)")
     require(browser.text(".server"), "alice online [2-4] VMs.*Storage.*bob online [2-4] VMs")
     require(browser.text("tbody"), r"dns \S+ started on alice")
     browser.save_screenshots("overview")

@@ -41,6 +41,18 @@ type ClusterStatus = {
   problems: StatusProblem[];
   down?: DownService[];
   backups?: BackupHealth[];
+  protection?: ClusterProtection;
+};
+
+type ClusterProtection = { vms: VmVerdict[]; advice: VerdictReason[] };
+type VmVerdict = { vm: string; node: string | null; answers: VerdictAnswer[] };
+type VerdictResult = "YES" | "NOT_VERIFIED" | "NO";
+type VerdictReason = { code: string; node: string | null; text: string; fixes: Fix[] };
+type VerdictAnswer = {
+  question: "FAILOVER" | "MIGRATION" | "NETWORK" | "RESTORE" | "ALERTS";
+  result: VerdictResult;
+  checked: Instant | null;
+  reasons: VerdictReason[];
 };
 
 type BackupSubject = { kind: "VM" | "VOLUME" | "CLUSTER"; name: string; source: string };

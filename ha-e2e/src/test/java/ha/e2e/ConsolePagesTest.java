@@ -131,6 +131,34 @@ class ConsolePagesTest {
     }
   }
 
+  /** The advice comes from the daemon. The cluster has no VMs, so their verdicts are prepared. */
+  @Test
+  void theOverviewListsEachReasonOnce(TestCluster cluster) {
+    Browser browser = loggedIn(cluster, "alice");
+    browser.awaitText(".protection", "--power-cycle");
+    browser.run(
+        """
+        const { status } = await import("/base/live.js");
+        const reasons = [{ code: "vm-in-maintenance", node: null, text: "it stays", fixes: [] }];
+        const answers = ["FAILOVER", "MIGRATION", "NETWORK", "RESTORE", "ALERTS"].map((question, i) =>
+          i < 2 ? { question, result: "NO", reasons } : { question, result: "YES", checked: status.value.at, reasons: [] });
+        const vms = Array.from({ length: 20 }, (_, i) => ({ vm: `vm${i}`, node: "bob", answers }));
+        const set = status.set.bind(status);
+        status.set = (next) => set({ ...next, protection: { ...next.protection, vms } });
+        status.set(status.value);
+        """);
+
+    browser.awaitText(".protection", "No failover or migration for all 20 VMs");
+    assertThat(browser.texts(".protection").getFirst())
+        .containsOnlyOnce("it stays")
+        .contains("Restore: yes, checked");
+    assertThat(browser.barriers()).isEmpty();
+    browser.photographAtBothWidths("console-protection");
+    browser.go("node/bob");
+    browser.awaitText("main", "and 15 more cannot migrate live");
+    assertThat(browser.texts("main").getFirst()).doesNotContain("reboot is safe");
+  }
+
   @Test
   void nodeIsTakenOutByKeyboardAfterItsEffectWasShown(TestCluster cluster) {
     Browser browser = loggedIn(cluster, "alice");

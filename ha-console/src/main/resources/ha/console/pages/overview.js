@@ -24,15 +24,10 @@ import { DownServices } from "../parts/outages.js";
 import { OverrideList } from "../parts/overrides.js";
 import { Alone, answered, choice, nothing, panel, search } from "../parts/panel.js";
 import { Problems } from "../parts/problems.js";
+import { Protection } from "../parts/protection.js";
 import { sign, signed } from "../parts/signs.js";
 import { room, Servers, useUsage } from "../parts/usage.js";
-import {
-  backupSummary,
-  busiest,
-  replicationSummary,
-  runningText,
-  VmList,
-} from "../parts/vm-list.js";
+import { busiest, replicationSummary, runningText, VmList } from "../parts/vm-list.js";
 import { useWhatIf, verdict } from "../parts/what-if.js";
 
 /** @type {Record<string, Sign>} */
@@ -53,6 +48,12 @@ const sidePanels = (overrides) => [
   panel("Recent events", Recent, {}, el("a", { href: address("timeline") }, "Timeline")),
 ];
 
+/** @param {ClusterStatus} status */
+const protectionPanel = ({ protection, problems }) =>
+  protection &&
+  protection.vms.length + protection.advice.length > 0 &&
+  panel("Protection", Protection, { protection, problems });
+
 /** @param {{ status: ClusterStatus }} props */
 const ResourceOverview = ({ status }) => [
   h(Alone, {}, h(Verdict, { status })),
@@ -62,6 +63,7 @@ const ResourceOverview = ({ status }) => [
     panel("Resources", Placement, { status }),
     el("div.stack", sidePanels(status.overrides)),
   ),
+  protectionPanel(status),
 ];
 
 /** @param {{ status: ClusterStatus }} props */
@@ -82,11 +84,11 @@ function VmOverview({ status }) {
         el(
           "div.answers",
           replicationSummary(vms),
-          backupSummary(vms, status),
           usage && [busiest(vms, usage), room(status, usage)],
         ),
       ),
     ),
+    protectionPanel(status),
     panel("Servers", Servers, { status, usage }),
     panel(
       "VMs",
@@ -186,7 +188,11 @@ function Placement({ status }) {
       nothing(
         status.resources.length
           ? "No resource matches the filter."
-          : "No resources are configured.",
+          : [
+              "No resources are configured. ",
+              el("a", { href: address("vms") }, "Create a VM"),
+              " or add a resource to the configuration.",
+            ],
       ),
   ];
 }

@@ -20,6 +20,7 @@ import { JobForm } from "../parts/job-form.js";
 import { isActive, jobInterval, Jobs, subjectOf } from "../parts/jobs.js";
 import { offer } from "../parts/offer.js";
 import { answered, heading, panel } from "../parts/panel.js";
+import { VmProtection } from "../parts/protection.js";
 import { resourceFacts, ResourcePanels, resourceProblems } from "../parts/resource-panels.js";
 import { backupButton, VmBackups } from "../parts/vm-backups.js";
 import { addDiskButton, addNetworkButton, Disks, Networks } from "../parts/vm-devices.js";
@@ -90,6 +91,7 @@ function VmPanels({ vm, resource, status }) {
   const { typed, applied, pending } = details;
   const running = nodesOf(resource).length > 0 && resource.managed;
   const backups = status.backups ?? [];
+  const verdict = status.protection?.vms.find((one) => one.vm === name);
   const current = jobs.filter(
     (job) => isActive(job) || (job === jobs.at(-1) && job.state !== "DONE"),
   );
@@ -112,6 +114,7 @@ function VmPanels({ vm, resource, status }) {
       ),
       el(
         "div.stack",
+        verdict && panel("Protection", VmProtection, { verdict }),
         panel("Replicas", Replicas, { vm, resource, status }, sshButton(vm)),
         typed && panel("Snapshots", Snapshots, { vm }, snapshotButton(vm)),
         typed && panel("Backups", VmBackups, { vm, backups }, !!backups.length && backupButton(vm)),

@@ -48,6 +48,22 @@ function conditions(name, status, whatIf, volumes) {
   ];
 }
 
+/** The leader's verdict on the VMs that a reboot would move. @param {string} name @param {ClusterStatus} status */
+function migrationRisks(name, { protection }) {
+  const vms = protection?.vms.filter(({ node }) => node === name) ?? [];
+  return [
+    ["NO", "cannot migrate live"],
+    ["NOT_VERIFIED", "may not be able to migrate live"],
+  ].flatMap(([result, words]) => {
+    const names = vms
+      .filter(({ answers }) =>
+        answers.some((a) => a.question === "MIGRATION" && a.result === result),
+      )
+      .map(({ vm }) => vm);
+    return names.length ? [{ met: false, text: `${some(names)} ${words}` }] : [];
+  });
+}
+
 /** @param {{ node: NodeStatus, status: ClusterStatus, whatIf: import("../base/answer.js").Asked<WhatIf | null> }} props */
 export function MayReboot({ node, status, whatIf }) {
   const volumes = useAnswer(
@@ -77,7 +93,9 @@ export function MayReboot({ node, status, whatIf }) {
         const down = ifLost.resources
           .filter((fate) => fate.outcome === "DOWN")
           .map((fate) => fate.name);
+        const risks = migrationRisks(node.name, status);
         const soon = [
+          ...risks,
           condition(
             !down.length,
             "All resources can run without this node",
@@ -116,7 +134,7 @@ export function MayReboot({ node, status, whatIf }) {
                   ? signed("busy", `Wait until job ${busy[0].id} has finished.`)
                   : node.standby || witness
                     ? signed("busy", "Wait until the cluster has finished.")
-                    : withoutStandby(!down.length && status.settled && allManaged),
+                    : withoutStandby(!down.length && !risks.length && status.settled && allManaged),
           ),
           el(
             "ul.plain",

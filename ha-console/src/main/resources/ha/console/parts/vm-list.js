@@ -4,7 +4,7 @@ import { counted, el, some } from "../base/dom.js";
 import { allVms, nameOf, nodesOf, resourceLook } from "../base/looks.js";
 import { resourceLink } from "../base/route.js";
 import { size } from "../base/sizes.js";
-import { ago, now } from "../base/time.js";
+import { now } from "../base/time.js";
 import { backupAge } from "./backups.js";
 import { list, ranked } from "./list.js";
 import { nothing } from "./panel.js";
@@ -102,27 +102,6 @@ export function replicationSummary(vms) {
   return others.length
     ? signed("doubtful", `Not known to be in sync: ${some(others)}`)
     : signed("ok", "All VMs are replicated and in sync");
-}
-
-/** @param {ResourceStatus[]} vms @param {ClusterStatus} status */
-export function backupSummary(vms, status) {
-  const last = (/** @type {ResourceStatus} */ vm) => backupOf(vm, status)?.lastBackup;
-  const never = vms.filter((vm) => !last(vm)).map(nameOf);
-  const late = vms
-    .filter((vm) => last(vm) && ["MISSED", "FAILED"].includes(backupOf(vm, status)?.state ?? ""))
-    .map(nameOf);
-  if (never.length === vms.length) return signed("doubtful", "No VM has a backup");
-  const gaps = [
-    never.length && `No backup: ${some(never)}`,
-    late.length && `Backup failed or overdue: ${some(late)}`,
-  ].filter(Boolean);
-  return gaps.length
-    ? signed("doubtful", gaps.join(" · "))
-    : signed(
-        "ok",
-        "All VMs are backed up, the oldest ",
-        ago(Math.min(...vms.map((vm) => Date.parse(last(vm) ?? "")))),
-      );
 }
 
 /** @param {ResourceStatus[]} vms @param {ClusterUsage} usage */
