@@ -239,3 +239,20 @@ tests:
           - {labels: 'ALERTS{alertstate="firing",alertname="HaProblem",severity="warning",job="ha",resource="web",code="snapshot-lost"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaProblem",severity="warning",job="ha",resource="web",code="snapshot-old"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaProblem",severity="warning",job="ha",code="from-a-later-version"}', value: 1}
+
+  # Only a "no" causes an alert.
+  - interval: 1m
+    input_series:
+      - series: 'had_vm_verdict{job="ha",instance="a",vm="web",question="failover",result="no"}'
+        values: '1+0x70'
+      - series: 'had_vm_verdict{job="ha",instance="a",vm="web",question="restore",result="no"}'
+        values: '0+0x70'
+      - series: 'had_vm_verdict{job="ha",instance="a",vm="web",question="restore",result="not_verified"}'
+        values: '1+0x70'
+      - series: 'had_vm_verdict{job="ha",instance="a",vm="web",question="alerts",result="no"}'
+        values: '1+0x70'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 65m
+        exp_samples:
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaVmNotProtected",severity="warning",job="ha",vm="web",question="failover"}', value: 1}

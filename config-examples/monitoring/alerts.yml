@@ -108,6 +108,15 @@ groups:
           summary: 'problem {{ $labels.code }}{{ with $labels.resource }} of {{ . }}{{ end }}{{ with $labels.node }} on {{ . }}{{ end }}'
           description: 'hactl status shows the cause and the fix.'
 
+      # With Prometheus, the cluster needs no alert recipient of its own.
+      - alert: HaVmNotProtected
+        expr: max by (job, vm, question) (had_vm_verdict{result="no",question!="alerts"}) == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.vm }} fails the {{ $labels.question }} check'
+          description: 'hactl vm show {{ $labels.vm }} shows the cause and the fix.'
+
       - alert: HaHardwareCritical
         expr: max by (job, node, component, sensor) (had_hardware_condition) == 2
         for: 2m

@@ -1,9 +1,13 @@
 package ha.api.metrics;
 
+import ha.api.ClusterProtection;
 import ha.api.ClusterStatus;
 import ha.api.FailoverReadiness;
 import ha.api.ResourceStatus;
 import ha.api.StatusProblem;
+import ha.api.VerdictAnswer;
+import ha.api.VerdictResult;
+import ha.api.VmVerdict;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -69,6 +73,30 @@ final class StatusMetrics {
             "had_override_set_timestamp_seconds",
             "Time at which the active override was set, in Unix seconds.");
     status.overrides().forEach(fact -> override(fact, overrides));
+    status.protection().ifPresent(verdict -> verdict(verdict, families));
+  }
+
+  private static void verdict(ClusterProtection verdict, MetricFamilies families) {
+    MetricFamily results =
+        families.gauge("had_vm_verdict", "1 for the current answer to this question about the VM.");
+    MetricFamily checked =
+        families.gauge(
+            "had_vm_verdict_timestamp_seconds",
+            "Time of the oldest evidence for a yes, in Unix seconds.");
+    for (VmVerdict vm : verdict.vms()) {
+      String name = vm.vm().value();
+      for (VerdictAnswer answer : vm.answers()) {
+        String question = answer.question().name().toLowerCase(Locale.ROOT);
+        for (VerdictResult result : VerdictResult.values()) {
+          String label = result.name().toLowerCase(Locale.ROOT);
+          results.add(result == answer.result(), "vm", name, "question", question, "result", label);
+        }
+        answer
+            .checked()
+            .ifPresent(
+                at -> checked.add(MetricFamilies.seconds(at), "vm", name, "question", question));
+      }
+    }
   }
 
   /** Older daemons report no codes. */
