@@ -41,6 +41,11 @@ public record DoctorFinding(
     return of(Grade.NOT_CHECKED, code, text, fixes);
   }
 
+  public static DoctorFinding advice(VerdictReason reason) {
+    return new DoctorFinding(
+        Grade.WARNING, reason.code(), reason.node(), reason.text(), reason.fixes());
+  }
+
   /** The same finding for one node. */
   public DoctorFinding on(NodeName name) {
     return new DoctorFinding(severity, code, Optional.of(name), text, fixes);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApiError;
 import ha.api.BackupHealth;
+import ha.api.ClusterProtection;
 import ha.api.ClusterStatus;
 import ha.api.DoctorFinding;
 import ha.api.Endpoints;
@@ -25,7 +26,11 @@ import ha.api.NodeStatus.FenceDeviceStatus;
 import ha.api.Queries;
 import ha.api.RequestError;
 import ha.api.StatusProblem;
-import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.api.VerdictCode;
+import ha.api.VerdictQuestion;
+import ha.api.VerdictReason;
+import ha.api.VerdictResult;
+import ha.api.VmVerdict;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -88,6 +93,7 @@ class DoctorTest extends CommandTest {
   private List<ClusterStatus.DownService> down = List.of();
   private Optional<FailoverReadiness> failover = prediction(Survival.READY, "");
   private List<BackupHealth> backups = List.of();
+  private Optional<ClusterProtection> protection = Optional.empty();
   private Instant changed = day(-2);
 
   private static Instant day(int fromNow) {
@@ -166,7 +172,7 @@ class DoctorTest extends CommandTest {
                     down,
                     failover,
                     backups,
-                    Optional.empty()));
+                    protection));
   }
 
   private Run doctor(String... options) {
@@ -192,16 +198,39 @@ class DoctorTest extends CommandTest {
   }
 
   @Test
-  void aMissingAlertRecipientIsOnlyAdvice() {
-    String code = "alert-recipient-missing";
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(), List.of()));
-    assertThat(doctor().out()).doesNotContain(code);
-    yaml += "vms: {web: {disks: {root: {size: 1G}}}}\n";
-    assertThat(doctor().out()).startsWith("OK:").contains("Advice", code);
+  void theVerdictAndItsAdviceChangeNoExitCode() {
+    VmVerdict web =
+        SampleVerdicts.vm(
+            "web", ALICE, SampleVerdicts.NO_RECIPIENT, SampleVerdicts.UNTESTED_RESTORE);
+    protection =
+        Optional.of(
+            new ClusterProtection(
+                List.of(web), List.of(VerdictCode.REHEARSAL_SKIPPED.reason("no room"))));
+    String[] codes = {"alert-recipient-missing", "restore-not-tested", "rehearsal-skipped"};
+
+    assertThat(doctor().out()).startsWith("OK:").contains(codes);
+    assertThat(Json.read(doctor("-o", "json").out(), DoctorReport.class).vms())
+        .containsExactly(web);
     exitsWith(0, 0);
-    assertThat(doctor("--ignore", code).out()).doesNotContain(code);
-    yaml += "alerts: {ops: {mail: ops@example.org}}\n";
-    assertThat(doctor().out()).startsWith("OK:").doesNotContain(code);
+    assertThat(doctor("--ignore", String.join(",", codes)).out()).hasLineCount(1);
+  }
+
+  @Test
+  void untestedFencingStaysAFindingAndIsListedOnce() {
+    bobHas(CheckState.OK, Optional.of(Proof.GUID), "1.0", Optional.empty());
+    protection =
+        Optional.of(new ClusterProtection(List.of(), List.of(SampleVerdicts.untestedFencing(BOB))));
+
+    assertThat(doctor().out()).containsOnlyOnce("[fencing-not-tested]");
+    exitsWith(3, 1);
+  }
+
+  @Test
+  void theBackupScheduleOfAnUnknownVmIsOnlyAdvice() {
+    yaml += "backup: {repository: /mnt/backup, schedules: {gone: '04:00'}}\n";
+
+    assertThat(doctor().out()).startsWith("OK:").contains("Advice", "[config-unused-schedule]");
+    exitsWith(0, 0);
   }
 
   @Test
@@ -316,6 +345,18 @@ class DoctorTest extends CommandTest {
                 Optional.empty(),
                 Optional.empty()));
     assertThat(codes()).containsExactly(code.value());
+
+    var reason = new VerdictReason(code, Optional.of(BOB), "from the status", List.of());
+    VmVerdict web =
+        SampleVerdicts.vm(
+            "web",
+            ALICE,
+            SampleVerdicts.answer(VerdictQuestion.FAILOVER, VerdictResult.NO, reason),
+            SampleVerdicts.answer(VerdictQuestion.MIGRATION, VerdictResult.NO, reason));
+    protection = Optional.of(new ClusterProtection(List.of(web), List.of()));
+    assertThat(doctor().out())
+        .containsOnlyOnce("from the status")
+        .contains("no failover or migration for web: see above");
   }
 
   @Test

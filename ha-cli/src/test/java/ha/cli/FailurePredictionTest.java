@@ -30,6 +30,7 @@ import static ha.setup.doctor.OutcomeCause.UPLINK_FAILOVER_OFF;
 import static ha.setup.doctor.OutcomeCause.WATCHDOG_UNARMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ClusterProtection;
 import ha.api.ClusterStatus;
 import ha.api.DoctorFinding;
 import ha.api.Endpoints;
@@ -45,6 +46,9 @@ import ha.api.NodeStatus.CheckState;
 import ha.api.NodeStatus.FenceDeviceStatus;
 import ha.api.NodeStatus.LinkState;
 import ha.api.Replica;
+import ha.api.VerdictQuestion;
+import ha.api.VerdictResult;
+import ha.api.VmVerdict;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -91,7 +95,9 @@ class FailurePredictionTest extends CommandTest {
   private LinkState cable = LinkState.UP;
   private Standing bob = Standing.MEMBER;
   private Optional<Standing> witness = Optional.empty();
-  private Survival capacity = Survival.READY;
+  private VerdictResult failover = VerdictResult.YES;
+  private VerdictResult migration = VerdictResult.YES;
+  private boolean olderLeader;
   private String primary = "role=Primary disk=UpToDate peer=bob,Connected,Secondary,UpToDate";
   private String secondary = "role=Secondary disk=UpToDate peer=alice,Connected,Primary,UpToDate";
   private Set<String> replication = Set.of("192.168.9.1", "192.168.9.2");
@@ -149,8 +155,14 @@ class FailurePredictionTest extends CommandTest {
     witness.ifPresent(standing -> nodes.add(node(CAROL, standing)));
     List<PredictedLoss> losses =
         Stream.of(ALICE, BOB)
-            .map(name -> new PredictedLoss(name, capacity, List.of(WEB), List.of(), ""))
+            .map(name -> new PredictedLoss(name, Survival.READY, List.of(WEB), List.of(), ""))
             .toList();
+    VmVerdict web =
+        SampleVerdicts.vm(
+            "web",
+            ALICE,
+            SampleVerdicts.answer(VerdictQuestion.FAILOVER, failover),
+            SampleVerdicts.answer(VerdictQuestion.MIGRATION, migration));
     return new ClusterStatus(
         NOW,
         "shop",
@@ -171,7 +183,7 @@ class FailurePredictionTest extends CommandTest {
         List.of(),
         Optional.of(FailoverReadiness.of(losses)),
         List.of(),
-        Optional.empty());
+        Optional.of(new ClusterProtection(List.of(web), List.of())).filter(_ -> !olderLeader));
   }
 
   private NodeAttributes attributes() {
@@ -243,7 +255,7 @@ class FailurePredictionTest extends CommandTest {
     bmc = CheckState.UNCHECKED;
     expect("server", ALICE, FENCE_UNCHECKED, CONTINUES_ALONE);
     bmc = CheckState.OK;
-    capacity = Survival.AT_RISK;
+    failover = VerdictResult.NO;
     expect("server", ALICE, CANNOT_RUN_ELSEWHERE, UNAFFECTED);
   }
 
@@ -273,6 +285,8 @@ class FailurePredictionTest extends CommandTest {
 
   @Test
   void aReplicaThatMayBeStaleIsNoProtection() {
+    failover = VerdictResult.NOT_VERIFIED;
+    migration = VerdictResult.NO;
     String healthy = secondary;
     for (String state :
         List.of(
@@ -293,6 +307,21 @@ class FailurePredictionTest extends CommandTest {
     primary = primary.replace("disk=UpToDate", "disk=Diskless");
     expect("server", BOB, REPLICA_NOT_IN_SYNC, REPLICA_NOT_IN_SYNC);
     expect("link 1", BOB, REPLICATION_STOPS, REPLICA_NOT_IN_SYNC);
+  }
+
+  @Test
+  void promisesNoMoreThanTheVerdict() {
+    migration = VerdictResult.NO;
+    expect("link 0", ALICE, CANNOT_MIGRATE, UNAFFECTED);
+    expect("server", ALICE, FAILOVER, UNAFFECTED);
+    failover = VerdictResult.NOT_VERIFIED;
+    migration = VerdictResult.NOT_VERIFIED;
+    expect("server", ALICE, OutcomeCause.FAILOVER_UNCHECKED, UNAFFECTED);
+    expect("link 0", ALICE, OutcomeCause.FAILOVER_UNCHECKED, UNAFFECTED);
+    replication = Set.of("10.0.0.1");
+    expect("link 0", ALICE, REPLICATION_SHARES_UPLINK, REPLICATION_STOPS);
+    olderLeader = true;
+    expect("server", ALICE, OutcomeCause.UPGRADE_INCOMPLETE, UNAFFECTED);
   }
 
   @Test

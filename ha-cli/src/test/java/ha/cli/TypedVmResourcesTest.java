@@ -8,9 +8,11 @@ import ha.api.BackupHealth;
 import ha.api.BackupHealth.BackupState;
 import ha.api.BackupHealth.LastRestoreTest;
 import ha.api.BackupHealth.RestoreTestOutcome;
+import ha.api.ClusterProtection;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.PlanSummary;
+import ha.api.VmVerdict;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.host.domain.VmRenderer;
@@ -24,6 +26,7 @@ import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.yaml.YamlReader;
 import ha.vm.InlineVms;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -138,6 +141,24 @@ class TypedVmResourcesTest extends CommandTest {
     assertThat(run().hactl("vm", "list", "-o", "json").out())
         .contains(
             "\"lastBackup\"", health.lastBackup().orElseThrow().toString(), "MISSED", "BOOTED");
+  }
+
+  @Test
+  void showHasAllAnswersOfItsVm() throws IOException {
+    List<VmVerdict> vms =
+        List.of(
+            SampleVerdicts.vm("other", Samples.BOB),
+            SampleVerdicts.vm(
+                "web",
+                Samples.ALICE,
+                SampleVerdicts.NO_RECIPIENT,
+                SampleVerdicts.UNTESTED_RESTORE));
+    clusterIs(
+        Samples.healthy().withVerdict(Optional.empty(), new ClusterProtection(vms, List.of())));
+
+    String out = run().hactl("vm", "show", "web").out();
+    Golden.check("vm-show-protection", out.substring(out.indexOf("Protection")));
+    assertThat(run().hactl("vm", "show", "web", "-o", "json").out()).contains("NOT_VERIFIED");
   }
 
   @Test

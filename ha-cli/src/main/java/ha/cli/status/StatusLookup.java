@@ -1,5 +1,6 @@
 package ha.cli.status;
 
+import ha.api.ClusterProtection;
 import ha.api.ClusterStatus;
 import ha.api.ClusterStatus.Waiting;
 import ha.api.ResourceStatus;
@@ -91,7 +92,15 @@ public final class StatusLookup {
         status.down().stream().filter(down -> down.node().map(node::equals).orElse(true)).toList(),
         status.failover(),
         status.backups(),
-        Optional.empty());
+        status.protection().map(all -> about(all, node)));
+  }
+
+  private static ClusterProtection about(ClusterProtection all, NodeName node) {
+    return new ClusterProtection(
+        all.vms().stream().filter(vm -> vm.node().equals(Optional.of(node))).toList(),
+        all.advice().stream()
+            .filter(advice -> advice.node().map(node::equals).orElse(true))
+            .toList());
   }
 
   /** The missing quorum concerns every node, whichever one is waited for. */

@@ -1,8 +1,10 @@
 package ha.cli.status;
 
+import ha.api.ClusterProtection;
 import ha.api.ClusterStatus;
 import ha.api.ClusterStatus.DownService;
 import ha.api.ClusterStatus.QuorumStatus;
+import ha.api.DoctorFinding;
 import ha.api.FailoverReadiness;
 import ha.api.ResourceStatus;
 import ha.cli.text.Line;
@@ -51,6 +53,16 @@ public final class StatusView {
     new ResourcesView(shown, part, wide).onto(page);
     new OverridesView(shown, zone).onto(page);
     new FailuresView(shown, zone).onto(page);
+    shown.protection().ifPresent(verdict -> protection(page, verdict));
+  }
+
+  private void protection(Page page, ClusterProtection verdict) {
+    new ProtectionView(verdict.vms(), status.at()).onto(page, shown.problems(), List.of(), wide);
+    FindingSection.onto(
+        page,
+        "Advice",
+        verdict.advice().stream().map(DoctorFinding::advice).toList(),
+        status.servers());
   }
 
   /** Puts the header and the problems on {@code page}. */

@@ -2,11 +2,14 @@ package ha.daemon.http;
 
 import ha.agents.guest.ConfiguredVm;
 import ha.api.ApiError;
+import ha.api.ClusterProtection;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.RequestError;
+import ha.api.VerdictAnswer;
+import ha.api.VmVerdict;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
 import ha.model.Phrases;
@@ -30,7 +33,9 @@ record VmTokenRequests(ListenerBackend backend, HttpCaller caller, List<Resource
     if (call.isTo(Endpoints.STATUS)) {
       return ask(call)
           .thenApply(reply ->
-              reply.succeeded() ? ApiReply.ok(reduced(reply.read(ClusterStatus.class))) : reply);
+              reply.succeeded()
+                  ? ApiReply.ok(reduced(reply.read(ClusterStatus.class), vms))
+                  : reply);
     }
     try {
       Optional<Order> order =
@@ -78,7 +83,7 @@ record VmTokenRequests(ListenerBackend backend, HttpCaller caller, List<Resource
     };
   }
 
-  private ClusterStatus reduced(ClusterStatus all) {
+  static ClusterStatus reduced(ClusterStatus all, List<ResourceId> vms) {
     return new ClusterStatus(
         all.at(),
         all.cluster(),
@@ -105,6 +110,25 @@ record VmTokenRequests(ListenerBackend backend, HttpCaller caller, List<Resource
         List.of(),
         Optional.empty(),
         List.of(),
-        Optional.empty());
+        all.protection().map(verdict -> ownAnswers(verdict, vms)));
+  }
+
+  private static ClusterProtection ownAnswers(ClusterProtection all, List<ResourceId> vms) {
+    return new ClusterProtection(
+        all.vms().stream()
+            .filter(one -> vms.contains(one.vm()))
+            .map(VmTokenRequests::withoutReasons)
+            .toList(),
+        List.of());
+  }
+
+  /** A reason can name other VMs, and describes the hosts. */
+  private static VmVerdict withoutReasons(VmVerdict verdict) {
+    return new VmVerdict(
+        verdict.vm(),
+        verdict.node(),
+        verdict.answers().stream()
+            .map(one -> new VerdictAnswer(one.question(), one.result(), one.checked(), List.of()))
+            .toList());
   }
 }

@@ -12,15 +12,18 @@ import ha.api.FenceIdentity;
 import ha.api.NodeStatus;
 import ha.api.NodeStatus.FenceDeviceStatus;
 import ha.api.StatusProblem;
+import ha.api.VerdictCode;
 import ha.model.NodeName;
 import ha.model.message.Coded;
 import ha.model.message.Fix;
 import ha.model.plan.Problem;
 import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.syntax.FindingCode;
 import ha.setup.preflight.SetupCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The findings that follow from the cluster status and the configuration. */
 final class ClusterDiagnosis {
@@ -38,13 +41,25 @@ final class ClusterDiagnosis {
     for (NodeStatus node : facts.status().nodes()) {
       node.fenceDevices().forEach(device -> rules.fenceDevice(node.name(), device));
     }
-    facts.configuration().done().ifPresent(findings -> findings.forEach(rules::configuration));
+    configuration(facts).filter(finding -> !isAdvice(finding)).forEach(rules.found::add);
     facts
         .configuration()
         .failure()
         .ifPresent(
             error -> rules.found.add(failed(SetupCode.CHECK_SKIPPED, "the configuration", error)));
     return rules.found;
+  }
+
+  static Stream<DoctorFinding> advice(DoctorFacts facts) {
+    return Stream.concat(
+        facts.status().protection().stream()
+            .flatMap(verdict -> verdict.advice().stream())
+            .map(DoctorFinding::advice),
+        configuration(facts).filter(ClusterDiagnosis::isAdvice));
+  }
+
+  private static boolean isAdvice(DoctorFinding finding) {
+    return finding.code().equals(FindingCode.CONFIG_UNUSED_SCHEDULE.code());
   }
 
   /** The finding for a request that failed. */
@@ -99,7 +114,7 @@ final class ClusterDiagnosis {
         > 1) {
       found.add(
           notChecked(
-              DoctorCode.FAILOVER_NOT_CHECKED,
+              VerdictCode.FAILOVER_NOT_CHECKED,
               "cannot check the spare capacity: the cluster has no current failover prediction"));
     }
   }
@@ -110,7 +125,7 @@ final class ClusterDiagnosis {
       case UNKNOWN ->
           found.add(
               notChecked(
-                      DoctorCode.FAILOVER_NOT_CHECKED,
+                      VerdictCode.FAILOVER_NOT_CHECKED,
                       loss.text(),
                       Fix.hactl("config", "edit")
                           .after(
@@ -120,7 +135,7 @@ final class ClusterDiagnosis {
       case AT_RISK ->
           found.add(
               warning(
-                      DoctorCode.FAILOVER_AT_RISK,
+                      VerdictCode.FAILOVER_AT_RISK,
                       loss.text(),
                       Fix.advice(
                           "fix the cause, or give resources that may stay down a negative"
@@ -129,6 +144,7 @@ final class ClusterDiagnosis {
     }
   }
 
+  /** These findings affect the exit code, also with a leader that has no verdict. */
   private void fenceDevice(NodeName node, FenceDeviceStatus device) {
     Fix test = Fix.hactl("fence", "test", node);
     if (device.state() == NodeStatus.CheckState.UNCHECKED) {
@@ -152,7 +168,7 @@ final class ClusterDiagnosis {
       boolean timed = device.identity().get().latency().isPresent();
       found.add(
           warning(
-                  DoctorCode.FENCING_NOT_TESTED,
+                  VerdictCode.FENCING_NOT_TESTED,
                   "the fence device "
                       + device.id()
                       + " has not been tested with a power cycle"
@@ -162,18 +178,23 @@ final class ClusterDiagnosis {
     }
   }
 
-  private void configuration(Finding finding) {
+  private static Stream<DoctorFinding> configuration(DoctorFacts facts) {
+    return facts.configuration().done().stream()
+        .flatMap(List::stream)
+        .map(ClusterDiagnosis::configuration);
+  }
+
+  private static DoctorFinding configuration(Finding finding) {
     String fix =
         finding.fix().isEmpty() && !finding.expected().isEmpty()
             ? "expected " + finding.expected()
             : finding.fix();
     int line = finding.position().line();
-    found.add(
-        new DoctorFinding(
-            finding.severity() == Finding.Severity.ERROR ? Grade.CRITICAL : Grade.WARNING,
-            finding.code().orElse(DoctorCode.OTHER_CLUSTER_PROBLEM.code()),
-            Optional.empty(),
-            "configuration" + (line > 0 ? ", line " + line : "") + ": " + finding.message(),
-            List.of(Fix.advice(fix))));
+    return new DoctorFinding(
+        finding.severity() == Finding.Severity.ERROR ? Grade.CRITICAL : Grade.WARNING,
+        finding.code().orElse(DoctorCode.OTHER_CLUSTER_PROBLEM.code()),
+        Optional.empty(),
+        "configuration" + (line > 0 ? ", line " + line : "") + ": " + finding.message(),
+        List.of(Fix.advice(fix)));
   }
 }

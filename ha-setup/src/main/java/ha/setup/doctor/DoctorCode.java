@@ -8,7 +8,6 @@ import ha.model.message.Coded;
  * configuration.
  */
 public enum DoctorCode implements Coded {
-  ALERT_RECIPIENT_MISSING,
   BACKUP_MISSING,
   BACKUP_OUTDATED,
   BACKUP_ROUND_TOO_LONG,
@@ -19,10 +18,6 @@ public enum DoctorCode implements Coded {
   CLUSTER_WITHOUT_QUORUM,
   DAEMON_NOT_A_SERVICE,
   DRBD_VERSION_LIMITED,
-  /** The same code as the alert. */
-  FAILOVER_AT_RISK,
-  FAILOVER_NOT_CHECKED,
-  FENCING_NOT_TESTED,
   VM_OPEN_TO_NETWORK,
   MACHINE_TYPE_OLD,
   FORMER_NODE_SSH_KEY,
@@ -30,8 +25,7 @@ public enum DoctorCode implements Coded {
   OTHER_CLUSTER_PROBLEM,
   SERVICE_NOT_RUNNING,
   UPGRADE_PENDING,
-  VERSIONS_DIFFER,
-  VM_NOT_BACKED_UP;
+  VERSIONS_DIFFER;
 
   /** False if ignoring the code would make a cluster that does not work look healthy. */
   public static boolean mayBeIgnored(Code code) {

@@ -5,9 +5,11 @@ import ha.agents.guest.ConfiguredVm;
 import ha.agents.guest.OpenListeners;
 import ha.api.ApiError;
 import ha.api.BackupHealth;
+import ha.api.ClusterProtection;
 import ha.api.ClusterStatus;
 import ha.api.DoctorFinding;
 import ha.api.DoctorFinding.Grade;
+import ha.api.VmVerdict;
 import ha.host.domain.TypedVms;
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -30,6 +32,7 @@ import java.util.Optional;
  * @param whatIf the effects of single failures; they do not affect the state
  * @param backups for information; their problems are among the findings
  * @param advice recommendations, which do not affect the state
+ * @param vms the leader's verdict, which does not affect the state; empty from older daemons
  */
 public record DoctorReport(
     DoctorState state,
@@ -40,7 +43,8 @@ public record DoctorReport(
     List<FailurePrediction> whatIf,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupHealth> backups,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DurationEstimate> estimates,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DoctorFinding> advice) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DoctorFinding> advice,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmVerdict> vms) {
   private static final int MAX_CODES_IN_SUMMARY = 3;
 
   /** The states of a Nagios plugin. */
@@ -106,9 +110,8 @@ public record DoctorReport(
         whatIf,
         facts.status().backups(),
         sizes.map(SizeDiagnosis::estimates).orElse(List.of()),
-        sizes.flatMap(known -> missingRecipient(known.definitions())).stream()
-            .filter(advice -> !ignore.contains(advice.code()))
-            .toList());
+        advice(facts, all, ignore),
+        facts.status().protection().map(ClusterProtection::vms).orElse(List.of()));
   }
 
   /** The report if the local daemon did not provide the status. */
@@ -120,6 +123,7 @@ public record DoctorReport(
         DoctorState.UNKNOWN + ": " + finding.text(),
         List.of(),
         List.of(finding),
+        List.of(),
         List.of(),
         List.of(),
         List.of(),
@@ -167,14 +171,12 @@ public record DoctorReport(
         .toList();
   }
 
-  private static Optional<DoctorFinding> missingRecipient(Definitions definitions) {
-    if (!definitions.alerts().isEmpty() || ConfiguredVm.all(definitions).isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        DoctorFinding.warning(
-            DoctorCode.ALERT_RECIPIENT_MISSING,
-            "the cluster has VMs but no alert recipient, so it notifies nobody of a failure",
-            Fix.hactl("config", "edit").after("add a recipient under 'alerts'")));
+  private static List<DoctorFinding> advice(
+      DoctorFacts facts, List<DoctorFinding> findings, List<Code> ignore) {
+    return ClusterDiagnosis.advice(facts)
+        .filter(advice -> !ignore.contains(advice.code()))
+        .filter(
+            advice -> findings.stream().noneMatch(finding -> finding.code().equals(advice.code())))
+        .toList();
   }
 }

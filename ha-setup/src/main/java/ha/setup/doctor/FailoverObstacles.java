@@ -19,11 +19,13 @@ import static ha.setup.doctor.OutcomeCause.UNAFFECTED;
 import static ha.setup.doctor.OutcomeCause.UPLINK_FAILOVER_OFF;
 import static ha.setup.doctor.OutcomeCause.WATCHDOG_UNARMED;
 
-import ha.api.FailoverReadiness.PredictedLoss;
 import ha.api.NodeAttributes;
 import ha.api.NodeStatus;
 import ha.api.NodeStatus.FenceDeviceStatus;
 import ha.api.Replica;
+import ha.api.VerdictCode;
+import ha.api.VerdictQuestion;
+import ha.api.VmVerdict;
 import ha.fencing.FenceTopology;
 import ha.model.DeviceId;
 import ha.model.ResourceId;
@@ -37,7 +39,6 @@ import ha.model.definition.UplinkSettings;
 import ha.model.message.Coded;
 import ha.model.vm.UplinkReport;
 import ha.model.vm.UplinkState;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -101,43 +102,41 @@ record FailoverObstacles(PredictionFacts facts, NodeStatus node) {
         .anyMatch(finding -> finding.code().equals(code.code()));
   }
 
-  /** Whether another server could run the VMs. */
-  OutcomeCause placement(List<Primitive> vms) {
+  /** Whether another server could run this node's VMs. */
+  OutcomeCause placement() {
+    return move(
+        VerdictQuestion.FAILOVER,
+        vm -> vm.node().equals(Optional.of(node.name())),
+        CANNOT_RUN_ELSEWHERE);
+  }
+
+  /** Follows the leader's verdict on these VMs. */
+  private OutcomeCause move(VerdictQuestion question, Predicate<VmVerdict> vms, OutcomeCause ifNo) {
+    if (facts.status().protection().isEmpty() && !facts.vms().isEmpty()) {
+      return spareServer().orWorse(OutcomeCause.UPGRADE_INCOMPLETE);
+    }
+    return facts.status().protection().stream()
+        .flatMap(all -> all.vms().stream())
+        .filter(vms)
+        .map(vm -> vm.answer(question))
+        .map(answer ->
+            switch (answer.result()) {
+              case YES -> UNAFFECTED;
+              case NOT_VERIFIED -> spareServer().orWorse(FAILOVER_UNCHECKED);
+              case NO ->
+                  spareServer()
+                      .orWorse(answer.has(VerdictCode.VM_IN_MAINTENANCE) ? MAINTENANCE : ifNo);
+            })
+        .reduce(OutcomeCause::orWorse)
+        .orElseGet(this::spareServer);
+  }
+
+  /** Names the cause, and covers a server without VMs, about which there is no verdict. */
+  private OutcomeCause spareServer() {
     if (facts.spares(node.name()).findAny().isEmpty()) {
       return NO_SPARE_SERVER;
     }
-    List<ResourceId> ids = vms.stream().map(Primitive::id).toList();
-    if (facts.status().maintenance()
-        || node.maintenance()
-        || ids.stream()
-            .flatMap(id -> facts.status().resource(id).stream())
-            .anyMatch(vm -> !vm.managed())) {
-      return MAINTENANCE;
-    }
-    return ownData()
-        .orWorse(
-            facts.status().failover().stream()
-                .flatMap(readiness -> readiness.losses().stream())
-                .filter(loss -> loss.node().equals(node.name()))
-                .findFirst()
-                .map(loss -> capacity(loss, ids))
-                .orElse(FAILOVER_UNCHECKED));
-  }
-
-  private OutcomeCause capacity(PredictedLoss loss, List<ResourceId> vms) {
-    if (!Collections.disjoint(loss.expendable(), vms)) {
-      return CANNOT_RUN_ELSEWHERE;
-    }
-    if (Collections.disjoint(loss.affected(), vms)) {
-      return UNAFFECTED;
-    }
-    // Without fencing or quorum, the leader's verdict shows nothing about the capacity.
-    boolean recovers = fencing(true) == UNAFFECTED && facts.hasQuorumWithout(node.name());
-    return switch (loss.verdict()) {
-      case READY -> UNAFFECTED;
-      case UNKNOWN -> FAILOVER_UNCHECKED;
-      case AT_RISK -> recovers ? CANNOT_RUN_ELSEWHERE : FAILOVER_UNCHECKED;
-    };
+    return facts.status().maintenance() || node.maintenance() ? MAINTENANCE : ownData();
   }
 
   /** Whether another server has the data of this node's VMs. */
@@ -230,22 +229,25 @@ record FailoverObstacles(PredictionFacts facts, NodeStatus node) {
         facts
             .spares(node.name())
             .anyMatch(spare -> facts.uplinks(spare.name()).state(network) == UplinkState.UP);
-    return LIVE_MIGRATION
-        .orWorse(placement(vms))
-        .orWorse(connected ? UNAFFECTED : NO_OTHER_UPLINK)
-        .orWorse(
-            vms.stream().allMatch(vm -> migratesLive(vm) && !isPinned(vm))
-                ? UNAFFECTED
-                : CANNOT_MIGRATE);
+    List<ResourceId> ids = vms.stream().map(Primitive::id).toList();
+    OutcomeCause verdict =
+        move(
+            VerdictQuestion.MIGRATION,
+            vm -> vm.node().isPresent() && ids.contains(vm.vm()),
+            CANNOT_MIGRATE);
+    if (!connected) {
+      return spareServer().orWorse(NO_OTHER_UPLINK);
+    }
+    // The verdict is about a requested migration. An automatic one has two more conditions.
+    boolean automatic = vms.stream().allMatch(vm -> staysOnFailure(vm) && !isPinned(vm));
+    return LIVE_MIGRATION.orWorse(verdict).orWorse(automatic ? UNAFFECTED : CANNOT_MIGRATE);
   }
 
-  private static boolean migratesLive(Primitive vm) {
-    return AttributeSet.says(vm.options(), OptionNames.Resource.LIVE_MIGRATION, "true")
-        && vm.operations().stream()
-            .anyMatch(operation ->
-                operation.name().equals("migrate_to")
-                    && AttributeSet.says(
-                        operation.options(), OptionNames.Operation.ON_FAIL, "stay"));
+  private static boolean staysOnFailure(Primitive vm) {
+    return vm.operations().stream()
+        .anyMatch(operation ->
+            operation.name().equals("migrate_to")
+                && AttributeSet.says(operation.options(), OptionNames.Operation.ON_FAIL, "stay"));
   }
 
   private boolean isPinned(Primitive vm) {

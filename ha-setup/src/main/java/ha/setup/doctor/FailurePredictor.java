@@ -123,7 +123,7 @@ public final class FailurePredictor {
     OutcomeCause fencing = obstacles.fencing(part != FailedPart.MAINS_POWER);
     return result(
         part,
-        FAILOVER.orWorse(fencing).orWorse(obstacles.placement(facts.vmsOf(node))),
+        FAILOVER.orWorse(fencing).orWorse(obstacles.placement()),
         survivors(fencing).orWorse(obstacles.otherData()));
   }
 
@@ -191,8 +191,7 @@ public final class FailurePredictor {
       return result(part, RESTART_RACE, UNAFFECTED);
     }
     OutcomeCause fenced = restarts ? NO_RESTART_GRACE : DAEMON_NOT_RESTARTED;
-    return result(
-        part, fenced.orWorse(obstacles.placement(facts.vmsOf(node))), obstacles.otherData());
+    return result(part, fenced.orWorse(obstacles.placement()), obstacles.otherData());
   }
 
   private FailurePrediction link(int number, Optional<String> name) {
@@ -207,10 +206,14 @@ public final class FailurePredictor {
       own = NETWORK_UNKNOWN;
     }
     if (replicates) {
+      boolean mayMigrate =
+          own == LIVE_MIGRATION
+              || own == OutcomeCause.FAILOVER_UNCHECKED
+              || own == UPGRADE_INCOMPLETE;
       return result(
           FailedPart.LINK,
           REPLICATION_STOPS
-              .orWorse(own == LIVE_MIGRATION ? REPLICATION_SHARES_UPLINK : own)
+              .orWorse(mayMigrate ? REPLICATION_SHARES_UPLINK : own)
               .orWorse(obstacles.localData(true)),
           REPLICATION_STOPS.orWorse(obstacles.localData(false)));
     }

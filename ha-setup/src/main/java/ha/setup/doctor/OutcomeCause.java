@@ -34,7 +34,8 @@ public enum OutcomeCause {
   CANNOT_RUN_ELSEWHERE(VmOutcome.WAIT_FOR_PERSON, "because a VM cannot run on another server"),
   MAINTENANCE(VmOutcome.WAIT_FOR_PERSON, "because of maintenance mode"),
   UPLINK_FAILOVER_OFF(VmOutcome.WAIT_FOR_PERSON, "without a network"),
-  CANNOT_MIGRATE(VmOutcome.WAIT_FOR_PERSON, "without a network, because a VM cannot migrate live"),
+  CANNOT_MIGRATE(
+      VmOutcome.WAIT_FOR_PERSON, "without a network, because a VM cannot migrate automatically"),
   NO_OTHER_UPLINK(VmOutcome.WAIT_FOR_PERSON, "because no other server has this network"),
   REPLICATION_SHARES_UPLINK(
       VmOutcome.WAIT_FOR_PERSON, "because the replication uses the same cable"),
@@ -42,7 +43,7 @@ public enum OutcomeCause {
   FENCING_DISABLED(VmOutcome.UNKNOWN, "because fencing is disabled"),
   FENCE_UNCHECKED(VmOutcome.UNKNOWN, "because a fence device is unchecked"),
   STORAGE_UNKNOWN(VmOutcome.UNKNOWN, "because the state of their storage is not reported"),
-  FAILOVER_UNCHECKED(VmOutcome.UNKNOWN, "because the spare capacity is unchecked"),
+  FAILOVER_UNCHECKED(VmOutcome.UNKNOWN, "because a move to another server is not verified"),
   NETWORK_UNKNOWN(VmOutcome.UNKNOWN, "because their networks are not reported"),
   SURVIVOR_RESTARTED(VmOutcome.UNKNOWN, "because the remaining server has restarted"),
   HOST_UNCHECKED(VmOutcome.UNKNOWN, "because the host was not checked"),
@@ -104,11 +105,11 @@ public enum OutcomeCause {
       case REPLICA_NOT_IN_SYNC ->
           run("repair the replica, or wait for its resynchronization", "drbd", "status");
       case CANNOT_RUN_ELSEWHERE, FAILOVER_UNCHECKED ->
-          run("check the spare capacity and the constraints", "status");
+          run("for the cause and the fix, run", "status");
       case MAINTENANCE -> advice("end the maintenance mode of the cluster, node or VM");
       case UPLINK_FAILOVER_OFF -> edit("remove 'uplink-failover: false'");
       case CANNOT_MIGRATE ->
-          edit("allow live migration with 'on-fail: stay', and do not pin the VM");
+          edit("fix any cause under Protection, set 'on-fail: stay', and do not pin the VM");
       case NO_OTHER_UPLINK -> advice("connect the bridge of the other server");
       case REPLICATION_SHARES_UPLINK -> advice("replicate over a direct cable, or use a bond");
       case FENCING_DISABLED -> edit("remove 'fencing: false'");

@@ -3,6 +3,7 @@ package ha.setup.doctor;
 import ha.api.ClusterStatus;
 import ha.api.DoctorFinding;
 import ha.api.ResourceStatus;
+import ha.api.VerdictCode;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -53,7 +54,7 @@ public record SizeDiagnosis(
     if (!unprotected.isEmpty()) {
       found.add(
           DoctorFinding.warning(
-              DoctorCode.VM_NOT_BACKED_UP,
+              VerdictCode.VM_NOT_BACKED_UP,
               "these VMs have no backup, and none is scheduled: "
                   + Phrases.few(unprotected, 5, ", "),
               backup.isEmpty()

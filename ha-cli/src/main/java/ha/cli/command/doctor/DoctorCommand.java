@@ -5,6 +5,7 @@ import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Reply;
 import ha.api.RequestError;
+import ha.api.StatusProblem;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -66,7 +67,8 @@ public final class DoctorCommand implements Callable<Integer> {
     Session session = new Session(context);
     return switch (session.attempt(Endpoints.STATUS)) {
       case Reply.Failed<ClusterStatus>(ApiError error) ->
-          show(DoctorReport.withoutStatus(error), context.now(), error.kind().exitCode());
+          show(
+              DoctorReport.withoutStatus(error), context.now(), List.of(), error.kind().exitCode());
       case Reply.Done<ClusterStatus>(ClusterStatus status) -> {
         DoctorCollector collector = new DoctorCollector(context, session);
         DoctorFacts facts = collector.collect(status);
@@ -74,6 +76,7 @@ public final class DoctorCommand implements Callable<Integer> {
             DoctorReport.of(
                 facts, collector.whatIf(facts), collector.sizes(status), maxBackupAge, ignored),
             status.at(),
+            status.problems(),
             status.quorum().held() ? ExitCode.CONDITION_FALSE : ExitCode.NO_QUORUM);
       }
     };
@@ -99,8 +102,11 @@ public final class DoctorCommand implements Callable<Integer> {
     return code;
   }
 
-  private int show(DoctorReport report, Instant now, int exitCodeOfFindings) {
-    context.show(report, page -> DoctorView.onto(page, report, now, context.wide()));
+  private int show(
+      DoctorReport report, Instant now, List<StatusProblem> problems, int exitCodeOfFindings) {
+    List<Code> ignored = ignore.stream().map(Code::new).toList();
+    context.show(
+        report, page -> DoctorView.onto(page, report, now, problems, ignored, context.wide()));
     if (!nagios) {
       return report.findings().isEmpty() ? ExitCode.OK : exitCodeOfFindings;
     }

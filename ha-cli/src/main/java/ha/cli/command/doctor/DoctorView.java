@@ -1,21 +1,21 @@
 package ha.cli.command.doctor;
 
 import ha.api.BackupHealth;
-import ha.api.DoctorFinding;
 import ha.api.DoctorFinding.Grade;
+import ha.api.StatusProblem;
 import ha.cli.status.BackupAges;
+import ha.cli.status.FindingSection;
+import ha.cli.status.ProtectionView;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
-import ha.model.NodeName;
-import ha.model.Phrases;
+import ha.model.message.Code;
 import ha.setup.doctor.DoctorReport;
 import ha.setup.doctor.DurationEstimate;
 import ha.setup.doctor.FailurePrediction;
 import ha.setup.doctor.FailurePrediction.FailedPart;
-import ha.setup.doctor.FindingGroup;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -27,7 +27,13 @@ import java.util.stream.Collectors;
 final class DoctorView {
   private DoctorView() {}
 
-  static void onto(Page page, DoctorReport report, Instant now, boolean withIgnored) {
+  static void onto(
+      Page page,
+      DoctorReport report,
+      Instant now,
+      List<StatusProblem> problems,
+      List<Code> ignored,
+      boolean wide) {
     // Monitoring systems show the first line, so it is never wrapped.
     page.exactly(Line.of(Tone.STRONG, report.summary()));
     for (Grade grade : Grade.values()) {
@@ -37,15 +43,16 @@ final class DoctorView {
             case WARNING -> "Warnings";
             case NOT_CHECKED -> "Not checked";
           };
-      section(
+      FindingSection.onto(
           page,
           heading,
           report.findings().stream().filter(f -> f.severity() == grade).toList(),
           report.checked());
     }
-    section(page, "Advice", report.advice(), report.checked());
-    if (withIgnored) {
-      section(page, "Ignored", report.ignored(), report.checked());
+    new ProtectionView(report.vms(), now).onto(page, problems, ignored, wide);
+    FindingSection.onto(page, "Advice", report.advice(), report.checked());
+    if (wide) {
+      FindingSection.onto(page, "Ignored", report.ignored(), report.checked());
     }
     backups(page, report.backups(), new BackupAges(now));
     estimates(page, report.estimates());
@@ -102,32 +109,6 @@ final class DoctorView {
           .distinct()
           .forEach(fix ->
               page.add(Line.of(Tone.FAINT, "    do     "), Line.of(Tone.COMMAND, fix.text())));
-    }
-  }
-
-  private static void section(
-      Page page, String heading, List<DoctorFinding> findings, List<NodeName> nodes) {
-    if (!findings.isEmpty()) {
-      page.heading(heading);
-    }
-    for (FindingGroup group : FindingGroup.of(findings, nodes)) {
-      DoctorFinding first = group.findings().getFirst();
-      Line mark =
-          Line.of("  ")
-              .plus(
-                  switch (first.severity()) {
-                    case CRITICAL -> Line.BAD;
-                    case WARNING -> Line.WARNING;
-                    case NOT_CHECKED -> Line.of(Tone.WARNING, "? ");
-                  });
-      Line code = Line.of(Tone.FAINT, " [" + first.code() + "]");
-      for (var text : group.texts().entrySet()) {
-        String where = text.getValue().isEmpty() ? "" : Phrases.list(text.getValue()) + ": ";
-        page.add(mark, Line.of(Tone.STRONG, where).plus(text.getKey()).plus(code));
-        mark = Line.of("    ");
-        code = Line.EMPTY;
-      }
-      page.add(Line.of(Tone.FAINT, "    do     "), Line.of(Tone.COMMAND, group.fix()));
     }
   }
 

@@ -7,6 +7,7 @@ import ha.api.Endpoints;
 import ha.api.RequestError;
 import ha.api.ResourceStatus;
 import ha.api.VmErrors;
+import ha.api.VmVerdict;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.cli.CommandFailure;
 import ha.cli.Session;
@@ -34,7 +35,8 @@ record ClusterVm(
     VolumeOwnership ownership,
     Optional<VmSpec> spec,
     Optional<VmRecord> record,
-    Optional<BackupHealth> backup) {
+    Optional<BackupHealth> backup,
+    Optional<VmVerdict> verdict) {
 
   static List<ClusterVm> all(Session session) {
     return all(session, session.status());
@@ -58,7 +60,9 @@ record ClusterVm(
                   status.backups().stream()
                       .filter(one -> one.subject().equals(subject))
                       .findFirst());
-      all.add(new ClusterVm(vm, status.resource(vm.name()), ownership, spec, record, backup));
+      Optional<VmVerdict> verdict = status.protection().flatMap(known -> known.of(vm.name()));
+      all.add(
+          new ClusterVm(vm, status.resource(vm.name()), ownership, spec, record, backup, verdict));
     }
     return all;
   }

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.agents.vm.VmDefinition;
 import ha.api.BackupHealth;
 import ha.api.ResourceStatus;
+import ha.api.VmVerdict;
 import ha.cli.Session;
 import ha.cli.status.BackupAges;
 import ha.cli.status.MigrationText;
+import ha.cli.status.ProtectionView;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;
@@ -51,7 +53,8 @@ final class VmView {
       List<PendingChange> pending,
       boolean applied,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<BackupHealth> backup,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> description) {
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> description,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<VmVerdict> protection) {
 
     static VmSummary of(ClusterVm vm, Session session) {
       Optional<VmDefinition> definition = vm.config().definition();
@@ -75,7 +78,8 @@ final class VmView {
           vm.pending(session),
           vm.spec().equals(vm.record().map(VmRecord::spec)),
           vm.backup(),
-          vm.spec().flatMap(spec -> spec.value(VmSpec.DESCRIPTION)));
+          vm.spec().flatMap(spec -> spec.value(VmSpec.DESCRIPTION)),
+          vm.verdict());
     }
 
     /** The disks of a typed VM share one volume, so only their own names distinguish them. */
@@ -236,6 +240,7 @@ final class VmView {
                 .row(Line.of(Tone.FAINT, "last backup"), ages.backup(backup))
                 .row(Line.of(Tone.FAINT, "restore test"), ages.test(backup)));
     table.onto(page, 2);
+    new ProtectionView(vm.protection().stream().toList(), ages.now()).answersOnto(page);
     if (!vm.pending().isEmpty()) {
       page.heading("Pending until the next start");
       vm.pending().forEach(change -> page.add(Line.of("  "), change.text()));

@@ -94,7 +94,7 @@ final class BackupReader {
   private static void warnOfUnknownName(Yaml.Entry entry, ReadContext context) {
     if (!context.names.targets.contains(entry.key())) {
       context.findings.warning(
-          FindingCode.CONFIG_NO_EFFECT,
+          FindingCode.CONFIG_UNUSED_SCHEDULE,
           entry.position(),
           "the backup schedule of '"
               + entry.key()
