@@ -330,7 +330,14 @@ public final class Daemon implements AutoCloseable {
   void shutDown() {
     LOG.info("stop requested: leaving the cluster");
     try {
-      new DaemonStop(jobs.logins(), jobs.resyncWait(), tasks, loop::post, systemd::stopping, ended)
+      new DaemonStop(
+              jobs.logins(),
+              jobs.resyncWait(),
+              jobs.departureRisks(),
+              tasks,
+              loop::post,
+              systemd::stopping,
+              ended)
           .run(agents::shuttingDown);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -1,11 +1,13 @@
 package ha.daemon.runtime.host;
 
+import ha.agents.guest.ConfiguredVm;
 import ha.core.controller.event.CoreEvent;
 import ha.core.controller.state.OperationNote;
 import ha.host.schedule.DaemonTasks;
 import ha.model.Formats;
 import ha.model.MonoTime;
 import ha.model.Phrases;
+import ha.vm.reboot.DepartureRisks;
 import ha.vm.reboot.ResyncWait;
 import ha.vm.ssh.SshWatch;
 import java.time.Duration;
@@ -20,6 +22,7 @@ import org.slf4j.LoggerFactory;
 public record DaemonStop(
     SshWatch logins,
     ResyncWait resync,
+    DepartureRisks risks,
     DaemonTasks tasks,
     Consumer<CoreEvent> loop,
     Consumer<String> status,
@@ -35,6 +38,9 @@ public record DaemonStop(
         DaemonUnit.stopDeadline().map(StopDeadline::forLogins).orElse(StopDeadline.MAX_FOR_LOGINS));
     if (!resync.laggingVolumes().isEmpty()) {
       awaitResync(DaemonUnit.stopDeadline().map(limit -> began.plus(limit.forResync())));
+    }
+    if (tasks.latest().definitions().filter(all -> !ConfiguredVm.all(all).isEmpty()).isPresent()) {
+      risks.within(Duration.ofSeconds(1)).forEach(LOG::warn);
     }
     status.accept("leaving the cluster");
     loop.accept(new CoreEvent.LeaveRequested());

@@ -44,6 +44,7 @@ import ha.vm.host.NodeInventory;
 import ha.vm.image.ImageFiles;
 import ha.vm.image.ImageWatch;
 import ha.vm.query.VmQueries;
+import ha.vm.reboot.DepartureRisks;
 import ha.vm.reboot.ResyncWait;
 import ha.vm.snapshot.SnapshotKeeper;
 import ha.vm.snapshot.SnapshotWatch;
@@ -141,6 +142,10 @@ public final class JobAdapter
 
   public ResyncWait resyncWait() {
     return resyncWait;
+  }
+
+  public DepartureRisks departureRisks() {
+    return new DepartureRisks(self, api);
   }
 
   /** Creates the objects that answer this node's routes for jobs, VMs and backups. */
