@@ -1,13 +1,19 @@
 package ha.host.schedule;
 
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.Term;
+import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
+import ha.model.definition.NodeDefinition;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.Revision;
 import ha.model.plan.PlannedAction;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An immutable copy of the core's state for background tasks.
@@ -73,6 +79,26 @@ public record CoreSnapshot(
       }
     }
     return fencing;
+  }
+
+  /**
+   * True if the cluster must not change a primitive on the node.
+   *
+   * @param effective the configuration with the overrides applied
+   */
+  public boolean isUnmanaged(ResourceId primitive, NodeName node, Definitions effective) {
+    Stream<List<AttributeSet>> options =
+        effective.resources().values().stream()
+            .flatMap(top -> top.withParts().stream())
+            .filter(part -> part.primitives().stream().anyMatch(one -> one.id().equals(primitive)))
+            .map(ResourceDefinition::options);
+    NodeDefinition configured = effective.nodes().get(node);
+    return inMaintenance(node)
+        || (configured != null && AttributeSet.says(configured.attributes(), "maintenance", "true"))
+        || Stream.concat(options, Stream.of(effective.resourceDefaults()))
+            .anyMatch(sets ->
+                AttributeSet.says(sets, OptionNames.Resource.MANAGED, "false")
+                    || AttributeSet.says(sets, OptionNames.Resource.MAINTENANCE, "true"));
   }
 
   /** True if the node or the whole cluster is in maintenance mode. Needs a configuration. */

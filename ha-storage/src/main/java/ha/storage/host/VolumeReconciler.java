@@ -9,10 +9,7 @@ import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
-import ha.model.definition.OptionNames;
-import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResyncRates;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
@@ -265,7 +262,7 @@ public final class VolumeReconciler {
         && volume.complete()
         && volume.on(self).isPresent()
         && now.record().volumes().contains(volume)
-        && !inMaintenance(now, volume.name())
+        && !now.isUnmanaged(volume.name(), self, withOverrides.apply(now))
         && jobs(now.record(), volume)
             .flatMap(job -> job.step().stream())
             .allMatch(step -> step.action() == JobAction.WAIT_UNTIL_SYNCED);
@@ -274,19 +271,5 @@ public final class VolumeReconciler {
   /** A backup or a verification must not keep a resynchronization from getting its settings. */
   private Stream<Job> jobs(ClusterRecord record, ManagedVolume volume) {
     return changer.apply(record, volume.name()).stream();
-  }
-
-  private boolean inMaintenance(CoreSnapshot now, ResourceId volume) {
-    Definitions effective = withOverrides.apply(now);
-    Stream<List<AttributeSet>> options =
-        effective.resources().values().stream()
-            .filter(top -> top.primitives().stream().anyMatch(part -> part.id().equals(volume)))
-            .flatMap(top -> top.withParts().stream())
-            .map(ResourceDefinition::options);
-    return now.inMaintenance(self)
-        || Stream.concat(options, Stream.of(effective.resourceDefaults()))
-            .anyMatch(sets ->
-                AttributeSet.says(sets, OptionNames.Resource.MANAGED, "false")
-                    || AttributeSet.says(sets, OptionNames.Resource.MAINTENANCE, "true"));
   }
 }

@@ -2,7 +2,6 @@ package ha.daemon.runtime.bridge;
 
 import ha.agents.guest.ConfiguredVm;
 import ha.core.controller.plan.EffectiveConfig;
-import ha.core.controller.plan.PausedMonitors;
 import ha.host.bridge.BridgePort;
 import ha.host.bridge.GuestPortQueries;
 import ha.host.libvirt.LibvirtDriver;
@@ -11,10 +10,7 @@ import ha.host.schedule.DaemonTasks;
 import ha.host.xen.XenDriver;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
-import ha.model.definition.OptionNames;
-import ha.model.definition.ResourceDefinition;
 import ha.model.system.OptionalFiles;
 import ha.storage.host.StorageTools;
 import java.io.IOException;
@@ -28,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -151,15 +146,6 @@ final class GuestPortRepair {
     }
     Definitions effective =
         EffectiveConfig.apply(now.definitions().get(), now.record(), Instant.now());
-    Stream<List<AttributeSet>> options =
-        effective.resources().values().stream()
-            .flatMap(top -> top.withParts().stream())
-            .filter(part -> part.primitives().stream().anyMatch(one -> one.id().equals(vm)))
-            .map(ResourceDefinition::options);
-    return !new PausedMonitors(effective).include(vm, self, now.record())
-        && Stream.concat(options, Stream.of(effective.resourceDefaults()))
-            .noneMatch(sets ->
-                AttributeSet.says(sets, OptionNames.Resource.MANAGED, "false")
-                    || AttributeSet.says(sets, OptionNames.Resource.MAINTENANCE, "true"));
+    return !now.isUnmanaged(vm, self, effective);
   }
 }
