@@ -83,7 +83,7 @@ final class ScheduleSyntaxTest {
         .filteredOn(finding -> finding.message().contains("backup schedule"))
         .singleElement()
         .asString()
-        .contains("'mial'", "write mail");
+        .contains("'mial'", "write mail", "config-unused-schedule");
   }
 
   @Test
