@@ -2,6 +2,7 @@ package ha.policy.facts;
 
 import ha.model.ResourceId;
 import ha.model.vm.HostReport;
+import ha.model.vm.MemoryBudget;
 import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -12,10 +13,7 @@ import java.util.OptionalLong;
  */
 public final class ReportedMemory {
   /** The name of the capacity. */
-  public static final String KIND = "memory";
-
-  /** A node's memory is in bytes from this value on: no node has a PiB, or less than a GiB. */
-  public static final long MIN_IN_BYTES = 1L << 30;
+  public static final String KIND = MemoryBudget.KIND;
 
   private static final long MEBIBYTE = 1L << 20;
 
@@ -40,7 +38,7 @@ public final class ReportedMemory {
     if (told.isEmpty() || least.isEmpty()) {
       return OptionalLong.empty();
     }
-    return least.getAsLong() >= MIN_IN_BYTES
+    return least.getAsLong() >= MemoryBudget.MIN_IN_BYTES
         ? told
         : OptionalLong.of(Math.ceilDiv(told.getAsLong(), MEBIBYTE));
   }

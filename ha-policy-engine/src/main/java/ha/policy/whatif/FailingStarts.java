@@ -2,7 +2,6 @@ package ha.policy.whatif;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.definition.AgentTrait;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
@@ -13,14 +12,15 @@ import ha.model.plan.Plan;
 import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.NodeState;
 import ha.model.snapshot.Snapshot;
-import ha.model.vm.HostReport;
-import ha.policy.facts.ReportedMemory;
+import ha.model.vm.MemoryBudget;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
@@ -31,7 +31,7 @@ public record FailingStarts(Definitions definitions, Snapshot snapshot, Plan pla
   public List<CannotRun> all() {
     Map<ResourceId, Primitive> vms = new HashMap<>();
     for (Primitive resource : definitions.primitives()) {
-      if (needsMemory(resource)) {
+      if (MemoryBudget.needsMemory(resource)) {
         vms.put(resource.id(), resource);
       }
     }
@@ -74,30 +74,16 @@ public record FailingStarts(Definitions definitions, Snapshot snapshot, Plan pla
     return "";
   }
 
-  /** False for other resources, and for a VM whose memory may be overcommitted. */
-  private static boolean needsMemory(Primitive resource) {
-    return resource.agent().has(AgentTrait.VIRTUAL_MACHINE)
-        && !AttributeSet.says(resource.parameters(), "check-memory", "false");
-  }
-
-  /** A configured capacity overrides the measured one. */
   private List<CannotRun> withoutMemory(
       NodeState node, List<Primitive> staying, List<Primitive> arriving) {
-    Optional<Long> configured =
-        Optional.ofNullable(definitions.nodes().get(node.name()))
-            .flatMap(defined -> number(defined.utilization(), ReportedMemory.KIND));
-    Optional<Long> capacity = configured.or(() -> HostReport.memoryMib(node.attributes()));
+    Map<NodeName, SortedMap<String, String>> attributes = new TreeMap<>();
+    snapshot.nodes().forEach((name, state) -> attributes.put(name, state.attributes()));
+    MemoryBudget budget = new MemoryBudget(definitions, attributes);
+    Optional<Long> capacity = budget.capacity(node.name());
     if (capacity.isEmpty() || arriving.isEmpty()) {
       return List.of();
     }
-    var attributes = snapshot.nodes().values().stream().map(NodeState::attributes).toList();
-    ToLongFunction<Primitive> size =
-        vm ->
-            configured
-                .flatMap(_ -> number(vm.utilization(), ReportedMemory.KIND))
-                .orElseGet(() ->
-                    ReportedMemory.of(vm.id(), attributes, List.of(capacity.get())).orElse(0));
-    int shift = capacity.get() >= ReportedMemory.MIN_IN_BYTES ? 20 : 0;
+    ToLongFunction<Primitive> size = vm -> budget.need(vm, node.name()).orElse(0L);
     long free = Math.max(0, capacity.get() - staying.stream().mapToLong(size).sum());
     List<CannotRun> failing = new ArrayList<>();
     arriving.sort(
@@ -111,9 +97,9 @@ public record FailingStarts(Definitions definitions, Snapshot snapshot, Plan pla
                 vm.id().value(),
                 node.name(),
                 "it needs "
-                    + (needed >> shift)
+                    + (needed >> 20)
                     + " MiB of memory, but only "
-                    + (free >> shift)
+                    + (free >> 20)
                     + " MiB would be left"));
       } else {
         free -= needed;

@@ -10,11 +10,12 @@ import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Constraint;
 import ha.model.definition.ResourceDefinition;
+import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.job.Job;
 import ha.model.job.JobState;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
-import ha.model.vm.HostReport;
+import ha.model.vm.MemoryBudget;
 import ha.model.vm.PlannedVm;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
@@ -95,15 +96,19 @@ public record NewVmPlacement(JobContext context, VmRecord vm, List<NodeName> rep
 
   /** The servers count as equally large until all have reported their memory. */
   private long freeBytes(NodeName node) {
-    boolean measured = candidates().stream().allMatch(each -> capacityMib(each).isPresent());
-    return (measured ? capacityMib(node).orElseThrow() << 20 : 0)
-        - otherVms().filter(other -> occupies(other, node)).mapToLong(this::memory).sum();
+    MemoryBudget budget = new MemoryBudget(context.definitions(), context.record().attributes());
+    boolean measured = candidates().stream().allMatch(each -> budget.capacity(each).isPresent());
+    return (measured ? budget.capacity(node).orElseThrow() : 0)
+        - otherVms()
+            .filter(other -> occupies(other.id(), node))
+            .mapToLong(other -> budget.need(other, node).orElse(0L))
+            .sum();
   }
 
-  private Stream<ResourceId> otherVms() {
+  private Stream<Primitive> otherVms() {
     return ConfiguredVm.all(context.definitions()).stream()
-        .map(ConfiguredVm::name)
-        .filter(other -> !other.equals(vm.name()));
+        .map(ConfiguredVm::resource)
+        .filter(other -> !other.id().equals(vm.name()));
   }
 
   /** A VM with a move counts on its target, so that several new VMs are spread. */
@@ -116,18 +121,6 @@ public record NewVmPlacement(JobContext context, VmRecord vm, List<NodeName> rep
         .findFirst()
         .map(node::equals)
         .orElseGet(() -> context.state().apply(other, node).runs());
-  }
-
-  private long memory(ResourceId other) {
-    return Optional.ofNullable(context.definitions().vms().get(other))
-        .map(VmSpec::memoryBytes)
-        .or(() -> HostReport.memoryOf(other, context.record().attributes().values()))
-        .orElse(0L);
-  }
-
-  private Optional<Long> capacityMib(NodeName node) {
-    return Optional.ofNullable(context.record().attributes().get(node))
-        .flatMap(HostReport::memoryMib);
   }
 
   /** A preference in the configuration is the user's choice too. */

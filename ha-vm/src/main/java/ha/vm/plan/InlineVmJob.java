@@ -58,7 +58,7 @@ record InlineVmJob(Preflight preflight, JobDraft draft, VmHosts hosts, CreateVm 
         existing.isPresent() ? context.yaml() : new VolumeResources(context, volume).added();
     draft.check(new VmResource(context, vm, volume).addedTo(yaml));
     draft.record(volume);
-    draft.warnings.addAll(hosts.creationWarnings(spec));
+    draft.warnings.addAll(hosts.creationWarnings(context, vm.name(), spec));
     PlanBuilder job =
         new PlanBuilder(volume.name())
             .add(request.setUpSsh() ? SshSteps.between(volume) : List.of());

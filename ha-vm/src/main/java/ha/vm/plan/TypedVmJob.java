@@ -230,7 +230,7 @@ final class TypedVmJob {
   private VmPlatform checkedPlatform() throws Refusal {
     if (creates) {
       hosts.requireFreeName(name);
-      draft.warnings.addAll(hosts.creationWarnings(spec));
+      draft.warnings.addAll(hosts.creationWarnings(draft.context(), name, spec));
     }
     hosts.requireMemory(spec.memoryBytes());
     hosts.requireFirmware(spec);

@@ -8,11 +8,15 @@ import ha.api.job.VmHost.HypervisorFacts;
 import ha.api.job.VmHost.InspectedImage;
 import ha.api.job.VolumeRequest.CheckVmMemory;
 import ha.host.domain.CpuModels;
+import ha.jobs.JobContext;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.Versions;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.message.Fix;
 import ha.model.system.HostPackages;
 import ha.model.vm.BootFirmware;
@@ -21,6 +25,7 @@ import ha.model.vm.FirmwarePackage;
 import ha.model.vm.FirmwareVolume;
 import ha.model.vm.HostReport;
 import ha.model.vm.HypervisorType;
+import ha.model.vm.MemoryBudget;
 import ha.model.vm.NetworkBridges;
 import ha.model.vm.VmPlatform;
 import ha.model.vm.VmSpec;
@@ -337,7 +342,31 @@ public final class VmHosts {
   }
 
   /** A lack of memory is only a warning, because ballooning and swap can provide more. */
-  List<String> creationWarnings(VmSpec vm) {
+  private List<String> memoryWarnings(JobContext context, ResourceId name, VmSpec vm) {
+    return new MemoryBudget(context.definitions(), context.record().attributes())
+        .spare(other -> !other.id().equals(name) && !staysStopped(context, other))
+        .map(spare ->
+            vm.memoryBytes() <= spare
+                ? List.<String>of()
+                : List.of(
+                    "%s needs %s of memory, but only %s would be left for it after a failover."
+                        .formatted(
+                            name,
+                            Sizes.rounded(vm.memoryBytes()),
+                            Sizes.rounded(Math.max(0, spare)))))
+        .orElseGet(() -> freeMemoryWarnings(vm));
+  }
+
+  private static boolean staysStopped(JobContext context, Primitive resource) {
+    return context.isStopRequested(resource.id())
+        || (context.isStopped(resource.id())
+            && AttributeSet.first(resource.options(), OptionNames.Resource.TARGET_ROLE)
+                .filter("stopped"::equalsIgnoreCase)
+                .isPresent());
+  }
+
+  /** An estimate for nodes that report no capacity, as before the first VM. */
+  private List<String> freeMemoryWarnings(VmSpec vm) {
     long guests = facts.values().stream().mapToLong(HypervisorFacts::guestBytes).sum();
     List<String> warnings = new ArrayList<>();
     for (Map.Entry<NodeName, HypervisorFacts> host : facts.entrySet()) {
@@ -351,6 +380,11 @@ public final class VmHosts {
                     Sizes.rounded(needed)));
       }
     }
+    return warnings;
+  }
+
+  List<String> creationWarnings(JobContext context, ResourceId name, VmSpec vm) {
+    List<String> warnings = new ArrayList<>(memoryWarnings(context, name, vm));
     Optional<String> uuid = facts.firstEntry().getValue().hostUuid();
     if (facts.size() > 1
         && uuid.isPresent()

@@ -1,5 +1,6 @@
 package ha.vm.usage;
 
+import ha.api.UsageMessages.NodeUsage;
 import ha.model.NodeName;
 import ha.model.backup.BackupSettings;
 import ha.model.backup.BackupSubject;
@@ -10,6 +11,7 @@ import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.SnapshotSpec;
 import ha.storage.plan.SpaceAllocator;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -61,6 +63,19 @@ public record ReservedSpace(
       }
     }
     return size;
+  }
+
+  /** A new disk needs the same space on two servers, unless the cluster has only one. */
+  Optional<Long> largestReplicatedDiskBytes(List<NodeUsage> usage, int servers) {
+    return usage.stream()
+        .flatMap(server ->
+            server.volumeGroups().stream()
+                .map(group -> largestDiskBytes(server.node(), group.name(), group.freeBytes()))
+                .max(Long::compare)
+                .stream())
+        .sorted(Comparator.reverseOrder())
+        .skip(servers > 1 ? 1 : 0)
+        .findFirst();
   }
 
   private long largest(NodeName node, String group, Predicate<ManagedVolume> selected) {

@@ -17,18 +17,24 @@ import ha.api.VmErrors;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.jobs.ClusterApi;
 import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.definition.Definitions;
 import ha.model.message.Fix;
+import ha.model.vm.MemoryBudget;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 
 /** Answers the requests for the load and its history. Any thread but the core may call. */
 public final class UsageQueries {
@@ -54,21 +60,30 @@ public final class UsageQueries {
         cluster.askEach(
             online, Endpoints.NODE_USAGE, node -> new OfUsage(node, Optional.of(true)), TIMEOUT);
     List<NodeUsage> servers = List.copyOf(answers.values());
-    SpareCapacity spare = new SpareCapacity(status.servers());
+    List<NodeName> unanswered = online.stream().filter(node -> !answers.containsKey(node)).toList();
+    Definitions definitions = configuration().orElse(null);
+    if (definitions == null) {
+      return new ClusterUsage(servers, unanswered, Optional.empty(), Optional.empty());
+    }
+    Set<ResourceId> stopped =
+        status.allResources().stream()
+            .filter(resource -> resource.targetRole() == Role.STOPPED)
+            .map(ResourceStatus::id)
+            .collect(Collectors.toSet());
+    ManagedVolumeList managed = cluster.ask(Endpoints.MANAGED_VOLUMES);
     return new ClusterUsage(
         servers,
-        online.stream().filter(node -> !answers.containsKey(node)).toList(),
-        spare.memory(cluster.ask(Endpoints.ATTRIBUTES), status.vms()),
-        reservedSpace().flatMap(reserved -> spare.disk(servers, reserved)));
+        unanswered,
+        new MemoryBudget(definitions, cluster.ask(Endpoints.ATTRIBUTES).nodes())
+            .spare(resource -> !stopped.contains(resource.id())),
+        ReservedSpace.of(definitions, managed.volumes(), managed.vms())
+            .largestReplicatedDiskBytes(servers, status.servers().size()));
   }
 
-  /** Empty without a configuration. The load is still reported then. */
-  private Optional<ReservedSpace> reservedSpace() {
+  /** The load is also reported without a configuration. */
+  private Optional<Definitions> configuration() {
     try {
-      ManagedVolumeList managed = cluster.ask(Endpoints.MANAGED_VOLUMES);
-      return cluster
-          .configuration()
-          .map(all -> ReservedSpace.of(all, managed.volumes(), managed.vms()));
+      return cluster.configuration();
     } catch (Refusal e) {
       return Optional.empty();
     }

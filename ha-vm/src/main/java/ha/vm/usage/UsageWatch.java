@@ -19,6 +19,7 @@ import ha.host.schedule.TaskScheduler.Urgency;
 import ha.host.view.VmSample;
 import ha.host.xen.XenDriver;
 import ha.host.xen.XenInfo;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
@@ -67,6 +68,8 @@ public final class UsageWatch {
   private volatile XenInfo xen = XenInfo.UNKNOWN;
   private volatile Optional<Position> marked = Optional.empty();
 
+  private volatile Runnable onDetailsRequested = () -> {};
+  private volatile Optional<MonoTime> requestedUntil = Optional.empty();
   private Optional<Definitions> scanned = Optional.empty();
   private boolean anyVm;
 
@@ -87,15 +90,33 @@ public final class UsageWatch {
     PeriodicTask space =
         tasks.repeatWhile(
             "free-space", QUERY_INTERVAL, Urgency.DEFERRABLE, this::isNeeded, this::query);
+    PeriodicTask onRequest =
+        tasks.onRequest("first-free-space", Urgency.DEFERRABLE, () -> queryWithoutVms(tasks));
+    onDetailsRequested = onRequest::runSoon;
     tasks.onChange((before, after) -> {
       if (after.record().activeJobs().count() < before.record().activeJobs().count()) {
         space.runSoon();
       }
       if (after.definitions().isEmpty() || !isNeeded(after)) {
         loads = Map.of();
-        groups = List.of();
+        if (!isRequestedQueryCurrent(tasks)) {
+          groups = List.of();
+        }
       }
     });
+  }
+
+  /** A cluster without VMs runs LVM only while somebody asks whether the first one would fit. */
+  private void queryWithoutVms(DaemonTasks tasks) throws InterruptedException {
+    CoreSnapshot state = tasks.latest();
+    if (state.definitions().isPresent() && !isNeeded(state) && !isRequestedQueryCurrent(tasks)) {
+      requestedUntil = Optional.of(tasks.now().plus(Duration.ofMinutes(1)));
+      query(state);
+    }
+  }
+
+  private boolean isRequestedQueryCurrent(DaemonTasks tasks) {
+    return requestedUntil.filter(tasks.now()::before).isPresent();
   }
 
   public NodeUsage usage(boolean findAddresses) {
@@ -103,6 +124,7 @@ public final class UsageWatch {
     List<ResourceId> running = now.keySet().stream().flatMap(Optional::stream).sorted().toList();
     if (findAddresses) {
       addresses.refresh(running);
+      onDetailsRequested.run();
     }
     ServerCounters server = server();
     return new NodeUsage(

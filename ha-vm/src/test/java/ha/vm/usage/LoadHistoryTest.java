@@ -2,16 +2,20 @@ package ha.vm.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.api.NodeAttributes;
-import ha.api.ResourceStatus;
 import ha.api.UsageMessages.MeasuredLoad;
+import ha.api.UsageMessages.NodeUsage;
 import ha.api.UsageMessages.UsagePeriod;
 import ha.api.UsageMessages.UsagePoint;
+import ha.host.schedule.VirtualTasks;
 import ha.host.view.VmSample;
-import ha.model.NodeName;
+import ha.jobs.ScriptedApi;
+import ha.jobs.TestLeader;
 import ha.model.ResourceId;
-import ha.model.Role;
-import ha.model.vm.HostReport;
+import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord;
+import ha.model.yaml.YamlReader;
+import ha.storage.simulated.SimulatedHost;
+import ha.vm.query.VmQueries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +25,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,42 +91,27 @@ final class LoadHistoryTest {
   }
 
   @Test
-  void aNewVmMustFitOnTheSmallerServerBesideAllRunningOnes() {
-    NodeName alice = new NodeName("alice");
-    NodeName bob = new NodeName("bob");
-    SpareCapacity pair = new SpareCapacity(List.of(alice, bob));
-    SortedMap<NodeName, SortedMap<String, String>> reports = new TreeMap<>();
-    List<ResourceStatus> vms = List.of(vm(Role.STARTED), vm(Role.STARTED), vm(Role.STOPPED));
+  void aClusterWithoutVmsReadsItsFreeSpaceOnRequest(@TempDir Path state) {
+    SimulatedHost host = new SimulatedHost();
+    host.lvm.addGroup("vg0", "/dev/sdb", 100L << 30);
+    VirtualTasks daemon = new VirtualTasks();
+    var addresses =
+        new GuestAddresses(new VmQueries(host, Optional::empty, new ScriptedApi()), daemon.tasks);
+    UsageWatch watch = new UsageWatch(TestLeader.ALICE, host, state, addresses);
+    watch.schedule(daemon.tasks);
+    Definitions empty = YamlReader.definitionsIn("test", TestLeader.YAML).orElseThrow();
+    daemon.publish(empty, ClusterRecord.EMPTY);
+    assertThat(host.commands()).isEmpty();
 
-    reports.put(alice, new TreeMap<>(Map.of(HostReport.MEMORY, "8192")));
-    assertThat(pair.memory(new NodeAttributes(reports), vms)).isEmpty();
-    reports.put(bob, new TreeMap<>(Map.of(HostReport.MEMORY, "3072")));
-    assertThat(pair.memory(new NodeAttributes(reports), vms)).contains(1L << 30);
-  }
-
-  private static ResourceStatus vm(Role target) {
-    var details =
-        new ResourceStatus.VmStatus(
-            Optional.empty(),
-            Optional.of(1L << 30),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of());
-    return new ResourceStatus(
-        WEB.orElseThrow(),
-        ResourceStatus.Kind.PRIMITIVE,
-        "libvirt",
-        target,
-        true,
-        "",
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        Optional.of(details));
+    for (int request = 0; request < 3; request++) {
+      watch.usage(true);
+      daemon.pass(Duration.ofSeconds(5));
+    }
+    assertThat(host.commands()).hasSize(1);
+    NodeUsage usage = watch.usage(true);
+    ReservedSpace space = ReservedSpace.of(empty, List.of(), List.of());
+    assertThat(space.largestReplicatedDiskBytes(List.of(usage), 2)).isEmpty();
+    assertThat(space.largestReplicatedDiskBytes(List.of(usage, usage), 2)).contains(99L << 30);
   }
 
   private static Map<String, VmSample> sample(int second, int userTicks) {

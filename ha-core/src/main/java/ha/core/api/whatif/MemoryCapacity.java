@@ -6,20 +6,16 @@ import ha.model.NodeName;
 import ha.model.Score;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
-import ha.model.definition.NodeDefinition;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.snapshot.GuestDigest;
-import ha.model.vm.HostReport;
-import ha.policy.facts.ReportedMemory;
+import ha.model.vm.MemoryBudget;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Helps to predict whether a VM fits on another node. */
 public final class MemoryCapacity {
@@ -53,29 +49,23 @@ public final class MemoryCapacity {
 
   static Optional<String> whyUnknown(
       Primitive vm, Collection<NodeName> targets, Definitions definitions, ApiView view) {
-    for (NodeDefinition node : definitions.withoutWitnesses().nodes().values()) {
-      boolean measured =
-          GuestDigest.appliesTo(vm.agent())
-              && Optional.ofNullable(view.record().attributes().get(node.name()))
-                  .flatMap(HostReport::memoryMib)
-                  .isPresent();
-      if (targets.contains(node.name())
-          && !measured
-          && AttributeSet.first(node.utilization(), ReportedMemory.KIND).isEmpty()) {
+    var attributes = new TreeMap<>(view.record().attributes());
+    attributes.keySet().retainAll(view.reports().keySet());
+    MemoryBudget budget = new MemoryBudget(definitions, attributes);
+    for (NodeName node : definitions.servers()) {
+      boolean measured = GuestDigest.appliesTo(vm.agent()) && budget.capacity(node).isPresent();
+      if (targets.contains(node) && !measured && !budget.isConfigured(node)) {
         return Optional.of(
             "the node "
-                + node.name()
+                + node
                 + " has no 'utilization: {memory: …}', and its hypervisor has not reported its"
                 + " memory");
       }
     }
-    List<SortedMap<String, String>> reported =
-        view.reports().keySet().stream()
-            .flatMap(node -> Stream.ofNullable(view.record().attributes().get(node)))
-            .toList();
+
     boolean known =
-        AttributeSet.first(vm.utilization(), ReportedMemory.KIND).isPresent()
-            || ReportedMemory.of(vm.id(), reported, List.of(1L)).isPresent();
+        AttributeSet.first(vm.utilization(), MemoryBudget.KIND).isPresent()
+            || budget.size(vm).isPresent();
     return known ? Optional.empty() : Optional.of(vm.id() + " has no 'utilization: {memory: …}'");
   }
 }

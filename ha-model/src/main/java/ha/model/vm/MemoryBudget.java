@@ -1,0 +1,120 @@
+package ha.model.vm;
+
+import ha.model.NodeName;
+import ha.model.definition.AgentTrait;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition.Primitive;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+
+/**
+ * The memory that the nodes have and that the VMs need, in bytes. Every prediction of whether a VM
+ * fits uses these figures. An empty result is unknown.
+ */
+public record MemoryBudget(
+    Definitions definitions, Map<NodeName, SortedMap<String, String>> attributes) {
+  /** The name under {@code utilization}. */
+  public static final String KIND = "memory";
+
+  /** A node's memory is in bytes from this value on: no node has a PiB, or less than a GiB. */
+  public static final long MIN_IN_BYTES = 1L << 30;
+
+  private static final long MIB = 1L << 20;
+
+  /** False for other resources, and for a VM whose memory may be overcommitted. */
+  public static boolean needsMemory(Primitive resource) {
+    return resource.agent().has(AgentTrait.VIRTUAL_MACHINE)
+        && !AttributeSet.says(resource.parameters(), "check-memory", "false");
+  }
+
+  /** A configured capacity overrides the measured one. */
+  public Optional<Long> capacity(NodeName node) {
+    return configured(node)
+        .map(amount -> bytes(amount, amount))
+        .or(() ->
+            Optional.ofNullable(attributes.get(node))
+                .flatMap(HostReport::memoryMib)
+                .map(mib -> mib * MIB));
+  }
+
+  public boolean isConfigured(NodeName node) {
+    return configured(node).isPresent();
+  }
+
+  /** A configured need overrides the reported one on a node with a configured capacity. */
+  public Optional<Long> need(Primitive vm, NodeName node) {
+    return configured(node)
+        .flatMap(capacity -> amount(vm.utilization()).map(need -> bytes(need, capacity)))
+        .or(() -> size(vm));
+  }
+
+  /** The size in the VM's definition. */
+  public Optional<Long> size(Primitive vm) {
+    return HostReport.memoryOf(vm.id(), attributes.values())
+        .or(() -> Optional.ofNullable(definitions.vms().get(vm.id())).map(VmSpec::memoryBytes))
+        .map(size -> Math.ceilDiv(size, MIB) * MIB);
+  }
+
+  /**
+   * The largest new VM with which the {@code active} resources still fit after the loss of any
+   * server. With more than two servers, it is an upper bound.
+   */
+  public Optional<Long> spare(Predicate<Primitive> active) {
+    record ServerMemory(long capacity, long needed) {}
+    List<ServerMemory> servers = new ArrayList<>();
+    List<Primitive> resources = definitions.primitives().stream().filter(active).toList();
+    for (NodeName node : definitions.servers()) {
+      Optional<Long> capacity = capacity(node);
+      Optional<Long> needed = totalNeed(resources, node);
+      if (capacity.isEmpty() || needed.isEmpty()) {
+        return Optional.empty();
+      }
+      servers.add(new ServerMemory(capacity.get(), needed.get()));
+    }
+    servers.sort(Comparator.comparingLong(server -> server.capacity() - server.needed()));
+    if (servers.size() > 1) {
+      servers.removeLast();
+    }
+    long total = servers.stream().mapToLong(ServerMemory::capacity).sum();
+    return servers.stream()
+        .map(server -> Math.min(total - server.needed(), server.capacity()))
+        .max(Long::compare);
+  }
+
+  private Optional<Long> totalNeed(List<Primitive> resources, NodeName node) {
+    long total = 0;
+    for (Primitive resource : resources) {
+      Optional<Long> need = need(resource, node);
+      if (needsMemory(resource) && need.isEmpty()) {
+        return Optional.empty();
+      }
+      // The scheduler counts every resource against a configured capacity.
+      total += needsMemory(resource) || isConfigured(node) ? need.orElse(0L) : 0;
+    }
+    return Optional.of(total);
+  }
+
+  private Optional<Long> configured(NodeName node) {
+    return Optional.ofNullable(definitions.nodes().get(node))
+        .flatMap(defined -> amount(defined.utilization()));
+  }
+
+  /** An amount has the unit of the node's capacity. The limit prevents an overflow. */
+  private static long bytes(long amount, long capacity) {
+    return capacity >= MIN_IN_BYTES
+        ? amount
+        : Math.clamp(amount, -MIN_IN_BYTES, MIN_IN_BYTES) * MIB;
+  }
+
+  private static Optional<Long> amount(List<AttributeSet> utilization) {
+    return AttributeSet.first(utilization, KIND)
+        .filter(text -> text.matches("-?\\d{1,18}"))
+        .map(Long::valueOf);
+  }
+}
