@@ -145,6 +145,10 @@ final class RecordedPlansTest {
               new VolumeRequest.PatchServers(
                   List.of(TestLeader.ALICE, BOB), PatchDetail.PatchMode.UPDATE));
       case DRILL -> upgraded(drill());
+      case REHEARSAL -> {
+        leader.rehearsals = true;
+        yield new VolumeRequest.Rehearse();
+      }
       case RENAME_VM -> {
         cluster.stop(WEB);
         yield upgraded(new VolumeRequest.RenameVm(WEB, NEW));

@@ -3,6 +3,7 @@ package ha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Endpoints;
+import ha.api.NodeAttributes;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobList;
 import ha.api.job.JobMessages.JobRequest;
@@ -17,10 +18,14 @@ import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobResult;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
+import ha.model.job.RehearsalResult;
+import ha.model.json.Json;
 import ha.model.vm.HypervisorType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -80,6 +85,22 @@ final class DrillCommandTest extends CommandTest {
             "fence device (not run)",
             "No backups.",
             "has not passed: on alice: data was lost");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PASSED, 0", "SKIPPED, 0", "START_FAILED, 1"})
+  void onlyAFailedRehearsalFailsTheCommand(RehearsalResult.RehearsalOutcome outcome, int code) {
+    var result = new RehearsalResult(Samples.NOW, outcome, Optional.empty(), "the cause");
+    SortedMap<String, String> stored =
+        new TreeMap<>(Map.of("lasting/#rehearsal", Json.text(result)));
+    daemon().on(Endpoints.START_JOB, _ -> new JobAnswer(Optional.empty(), "", List.of()));
+    daemon()
+        .on(
+            Endpoints.ATTRIBUTES,
+            _ -> new NodeAttributes(new TreeMap<>(Map.of(Samples.ALICE, stored))));
+    Run run = run().hactl("drill", "--rehearse");
+    assertThat(run.code()).isEqualTo(code);
+    assertThat(run.out()).contains(result.text());
   }
 
   private void daemonPlans(JobAction test) {

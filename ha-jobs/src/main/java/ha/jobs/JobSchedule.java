@@ -16,6 +16,7 @@ import java.util.function.Function;
  * @param retry the pause before a refused request is repeated, because each one queries all servers
  * @param used false while the cluster does not use the feature; must be cheap
  * @param due the most urgent request first
+ * @param duringServerJobs true if the schedule is also checked while a job takes servers down
  */
 public record JobSchedule(
     String name,
@@ -23,7 +24,19 @@ public record JobSchedule(
     Duration retry,
     PerCheck perCheck,
     BiPredicate<Definitions, ClusterRecord> used,
-    Function<ScheduleInput, List<DueRequest>> due) {
+    Function<ScheduleInput, List<DueRequest>> due,
+    boolean duringServerJobs) {
+  /** A schedule that pauses while a job takes servers down. */
+  public JobSchedule(
+      String name,
+      Duration interval,
+      Duration retry,
+      PerCheck perCheck,
+      BiPredicate<Definitions, ClusterRecord> used,
+      Function<ScheduleInput, List<DueRequest>> due) {
+    this(name, interval, retry, perCheck, used, due, false);
+  }
+
   /** The amount of work that one check starts. */
   public enum PerCheck {
     ONE_REQUEST,

@@ -73,6 +73,7 @@ public final class TestLeader {
   public boolean typedVms = true;
   public boolean singleReplicas;
   public boolean newestFormat;
+  public boolean rehearsals;
   public String author = "root@alice";
   public final Set<NodeName> lost = new TreeSet<>();
   public ClusterRecord record = ClusterRecord.EMPTY;
@@ -126,7 +127,7 @@ public final class TestLeader {
                           .equals(Optional.of(FindingCode.CONFIG_MISSING_DEPENDENCY.code())));
           return List.of(new LedgerEntry.DefinitionsApplied(now, yaml, author, reason));
         },
-        !upgraded ? 5 : !typedVms ? 6 : newestFormat ? 9 : singleReplicas ? 8 : 7,
+        !upgraded ? 5 : !typedVms ? 6 : rehearsals ? 10 : newestFormat ? 9 : singleReplicas ? 8 : 7,
         types,
         new NoMoves());
   }

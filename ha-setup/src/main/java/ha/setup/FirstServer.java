@@ -159,7 +159,7 @@ public record FirstServer(SetupQuestions questions, NewNode machine, HostFacts h
     return """
     # Created by hactl init. Once the cluster runs, its nodes store the configuration. View it with
     # hactl config show, and change it with hactl apply.
-    cluster: {name: %s, takeover-window: 45s, hanging-disk-timeout: 3min}
+    cluster: {name: %s, takeover-window: 45s, hanging-disk-timeout: 3min, rehearsal: weekly}
 
     nodes:
       %s: %s

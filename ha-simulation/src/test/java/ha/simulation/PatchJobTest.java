@@ -8,7 +8,9 @@ import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VolumeRequest;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.job.Job;
 import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
 import ha.model.job.JobState;
 import ha.model.job.PatchDetail;
 import ha.simulation.world.Machine;
@@ -33,6 +35,7 @@ final class PatchJobTest {
 
   PatchJobTest() {
     cluster.awaitHealth();
+    cluster.world.storage().acceptScheduledJobs();
     cluster.world.storage().prolong(JobAction.REBOOT_NODE, Duration.ofHours(1));
     cluster
         .world
@@ -62,13 +65,17 @@ final class PatchJobTest {
     NodeName receiver = cluster.record().leader().orElseThrow();
     VolumeJobsTest.start(cluster, PATCH);
 
-    assertThat(VmJobsTest.ended(cluster).cause()).isEmpty();
+    assertThat(ended().cause()).isEmpty();
     assertThat(rebooted)
         .containsExactlyInAnyOrderElementsOf(cluster.leader().definitions().servers())
         .endsWith(receiver);
     assertThat(home.instance("web").isActive()).isTrue();
     assertThat(cluster.record().outages().ended()).noneMatch(outage -> outage.service().equals(VM));
     assertThat(cluster.record().overrides()).isEmpty();
+    assertThat(cluster.record().jobs())
+        .filteredOn(job -> job.plan().kind() == JobPlan.JobKind.REHEARSAL)
+        .extracting(Job::state)
+        .containsExactly(JobState.DONE, JobState.DONE);
   }
 
   @Test
@@ -77,7 +84,7 @@ final class PatchJobTest {
         server -> cluster.losePower(cluster.world.machine(1 - server.index()), Duration.ZERO);
     VolumeJobsTest.start(cluster, PATCH);
 
-    assertThat(VmJobsTest.ended(cluster).state()).isEqualTo(JobState.FAILED);
+    assertThat(ended().state()).isEqualTo(JobState.FAILED);
     assertThat(rebooted).isEmpty();
     cluster.awaitHealth();
   }
@@ -95,5 +102,17 @@ final class PatchJobTest {
                     new JobSubmission(new JobRequest(PATCH, false, ""), List.of(), new TreeMap<>()))
                 .body())
         .contains("cluster-not-redundant", "web cannot keep running");
+  }
+
+  private Job ended() {
+    cluster.await(
+        "the end of all jobs",
+        () ->
+            cluster.health.leader().isPresent()
+                && cluster.record().activeJobs().findAny().isEmpty());
+    return cluster.record().jobs().stream()
+        .filter(job -> job.plan().kind() == JobPlan.JobKind.PATCH)
+        .findFirst()
+        .orElseThrow();
   }
 }

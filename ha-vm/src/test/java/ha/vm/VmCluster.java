@@ -37,6 +37,7 @@ public class VmCluster {
   private static final long GIB = 1L << 30;
 
   public final TestLeader leader;
+  public long freeMemory = 12 * GIB;
   public String bridge = "br0";
   public String machineType = "pc-q35-7.2";
   public List<FirmwarePackage> firmwarePackages = List.of(FirmwarePackage.values());
@@ -84,7 +85,7 @@ public class VmCluster {
                     machineType,
                     cpuModels,
                     16 * GIB,
-                    12 * GIB,
+                    freeMemory,
                     0,
                     List.of(),
                     Optional.empty(),

@@ -435,6 +435,11 @@ public sealed interface VolumeRequest {
   }
 
   /**
+   * Rehearses a failover. It needs format 10. An answer without a job has the cause as a warning.
+   */
+  record Rehearse() implements VolumeRequest {}
+
+  /**
    * Creates the VM {@code name} as a copy of {@code original}. It needs format 9.
    *
    * @param snapshot absent: the current disks

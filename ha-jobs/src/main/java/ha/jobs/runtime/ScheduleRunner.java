@@ -59,7 +59,9 @@ final class ScheduleRunner {
   }
 
   private void check(CoreSnapshot state) {
-    if (!new JobLocks(types, state.record().jobs()).admitsSchedules() || checking.getAndSet(true)) {
+    boolean admitted =
+        schedule.duringServerJobs() || new JobLocks(types, state.record().jobs()).admitsSchedules();
+    if (!admitted || checking.getAndSet(true)) {
       return;
     }
     try {

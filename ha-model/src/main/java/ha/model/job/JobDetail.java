@@ -12,6 +12,7 @@ public sealed interface JobDetail
         ImageDetail,
         PatchDetail,
         PruneDetail,
+        RehearsalDetail,
         RepairDetail,
         RestoreDetail,
         RestoreTestDetail,

@@ -95,7 +95,8 @@ public record JobPlan(
     PATCH,
     DRILL,
     EXPORT_VM,
-    RENAME_VM
+    RENAME_VM,
+    REHEARSAL
   }
 
   /** Such as {@code volume create web}. */

@@ -1,8 +1,8 @@
 package ha.model.job;
+
+import ha.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;
-import ha.model.NodeName;
-
 
 /**
  * The result of one rehearsal.
@@ -21,6 +21,20 @@ public record RehearsalResult(
     MIGRATION_FAILED,
     /** Another step has failed, such as the creation of the volume. */
     FAILED
+  }
+
+  private static final int MAX_NOTE = 600;
+
+  public RehearsalResult {
+    note = note.substring(0, Math.min(note.length(), MAX_NOTE));
+  }
+
+  public String text() {
+    return switch (outcome) {
+      case PASSED -> "the rehearsal has passed";
+      case SKIPPED -> "the rehearsal was skipped: " + note;
+      case START_FAILED, MIGRATION_FAILED, FAILED -> "the rehearsal has failed: " + note;
+    };
   }
 
   public boolean hasFailed() {

@@ -1,18 +1,20 @@
 package ha.model.job;
-import java.util.stream.Stream;
-import ha.model.definition.OptionNames;
-import ha.model.ledger.LastingAttributes;
-import ha.model.message.Fix;
-import java.util.List;
-import ha.model.ledger.ClusterRecord;
-import java.util.Optional;
-import ha.model.definition.Definitions;
-import ha.model.ResourceId;
-import ha.model.json.Json;
-import java.util.ArrayList;
-import ha.model.NodeName;
-import ha.model.ledger.LedgerEntry;
 
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.definition.OptionNames;
+import ha.model.json.Json;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LastingAttributes;
+import ha.model.ledger.LedgerEntry;
+import ha.model.message.Fix;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * The names, the setting and the results of rehearsals. Their VM and volume are never cluster
@@ -48,15 +50,29 @@ public final class Rehearsals {
     return definitions.clusterOptionWithoutRule(OptionNames.Cluster.REHEARSAL).equals("off");
   }
 
+  public static Optional<Job> active(ClusterRecord record) {
+    return record
+        .activeJobs()
+        .filter(job -> job.plan().kind() == JobPlan.JobKind.REHEARSAL)
+        .findFirst();
+  }
+
   /** The latest attempt, which may have been skipped. */
   public static Optional<RehearsalResult> latest(Definitions definitions, ClusterRecord record) {
-    return stored(LATEST, definitions, record);
+    return stored(LATEST, definitions.servers(), record.attributes());
+  }
+
+  /** For a client, which has only the nodes' attributes. */
+  public static Optional<RehearsalResult> latest(
+      List<NodeName> servers, Map<NodeName, SortedMap<String, String>> attributes) {
+    return stored(LATEST, servers, attributes);
   }
 
   /** The latest rehearsal that has passed or failed. A skip does not end a failure. */
   public static Optional<RehearsalResult> completed(Definitions definitions, ClusterRecord record) {
-    return stored(COMPLETED, definitions, record)
-        .filter(result -> !(result.hasFailed() && isOff(definitions)));
+    return stored(COMPLETED, definitions.servers(), record.attributes())
+        .filter(
+            result -> !result.hasFailed() || !(isOff(definitions) || definitions.vms().isEmpty()));
   }
 
   /** Each server keeps the result, because later jobs displace the rehearsal's job. */
@@ -74,10 +90,10 @@ public final class Rehearsals {
   }
 
   private static Optional<RehearsalResult> stored(
-      String name, Definitions definitions, ClusterRecord record) {
+      String name, List<NodeName> servers, Map<NodeName, SortedMap<String, String>> attributes) {
     try {
-      return definitions.servers().stream()
-          .flatMap(node -> Stream.ofNullable(record.attributes().get(node)))
+      return servers.stream()
+          .flatMap(node -> Stream.ofNullable(attributes.get(node)))
           .flatMap(all -> Stream.ofNullable(all.get(name)))
           .findFirst()
           .map(value -> Json.read(value, RehearsalResult.class));

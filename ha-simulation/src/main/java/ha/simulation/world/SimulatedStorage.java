@@ -44,6 +44,10 @@ public final class SimulatedStorage {
     acceptsScheduledJobs = false;
   }
 
+  public void acceptScheduledJobs() {
+    acceptsScheduledJobs = true;
+  }
+
   /** {@code listener} gets each step that starts on any machine, and how long it will take. */
   public void onBegin(BiConsumer<Job, Duration> listener) {
     onBegin = listener;

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 
 /** The DRBD commands for one managed volume, or for its disk {@code number}. */
 public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Integer> number) {
+  private static final String INCONSISTENT = "Inconsistent";
   private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration SINGLE_TIMEOUT = Duration.ofMinutes(10);
 
@@ -160,6 +161,15 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
             + addresses
             + "; allow the firewall service had-replication on that link",
         DrbdStatistics::isConnected);
+  }
+
+  /** For two connected replicas with equal data. Only one of their nodes may call this. */
+  void skipInitialSync() throws IOException, InterruptedException {
+    awaitPeer("the peer has not attached its disk", state -> !state.peerDisk().equals("DUnknown"));
+    if (is(state -> state.disk().equals(INCONSISTENT) && state.peerDisk().equals(INCONSISTENT))) {
+      tools.run(DrbdAction.SKIP_INITIAL_SYNC.on(name() + "/0"));
+    }
+    awaitPeer("the replicas did not become up to date", DrbdStatistics::isInSync);
   }
 
   /** DRBD 8.4 does that at a reconnection, at which DRBD 9 would only clear the marks. */

@@ -24,8 +24,6 @@ import org.slf4j.LoggerFactory;
 public final class ReplicaSteps {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaSteps.class);
 
-  private static final String INCONSISTENT = "Inconsistent";
-
   public static final NodeHandlers<ReplicaSteps> HANDLERS =
       new NodeHandlers<ReplicaSteps>(ReplicaSteps::new)
           .on(JobAction.CREATE_VOLUME_GROUP, s -> s.lvm.createVolumeGroup(s.volume, s.replica))
@@ -132,13 +130,7 @@ public final class ReplicaSteps {
       return;
     }
     connect();
-    drbd.awaitPeer(
-        "the peer has not attached its disk", state -> !state.peerDisk().equals("DUnknown"));
-    if (drbd.is(
-        state -> state.disk().equals(INCONSISTENT) && state.peerDisk().equals(INCONSISTENT))) {
-      tools.run(DrbdAction.SKIP_INITIAL_SYNC.on(drbd.name() + "/0"));
-    }
-    drbd.awaitPeer("the replicas did not become up to date", DrbdStatistics::isInSync);
+    drbd.skipInitialSync();
   }
 
   private void createFileSystem() throws IOException, InterruptedException {

@@ -9,6 +9,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Sha256;
 import ha.model.Sizes;
+import ha.model.job.Rehearsals;
 import ha.model.message.Fix;
 import ha.model.ownership.VolumeOwnership;
 import ha.model.vm.FirmwareVolume;
@@ -56,7 +57,7 @@ public final class NewVolumes {
       HostInventory host = preflight.storageHost(node, Optional.empty());
       use(host, SpaceAllocator.of(host, target, context.record().volumes()));
     }
-    context.record().volumes().forEach(this::reserve);
+    reserveKnown();
   }
 
   /** Uses the volume groups of an existing volume. */
@@ -68,13 +69,20 @@ public final class NewVolumes {
       HostInventory host = preflight.host(replica.node());
       use(host, SpaceAllocator.existing(host, replica.volumeGroup()));
     }
-    context.record().volumes().forEach(this::reserve);
+    reserveKnown();
   }
 
   private void use(HostInventory host, SpaceAllocator space) {
     spaces.put(host.node(), space);
     minors.addAll(host.minors());
     host.ports().forEach(port -> portUsers.putIfAbsent(port, "on " + host.node()));
+  }
+
+  /** The volume of a rehearsal is recorded only in its job. */
+  private void reserveKnown() {
+    context.record().volumes().forEach(this::reserve);
+    Rehearsals.active(context.record())
+        .ifPresent(job -> job.plan().volumes().forEach(this::reserve));
   }
 
   private void reserve(ManagedVolume volume) {
@@ -131,11 +139,38 @@ public final class NewVolumes {
     if (bytes != FirmwareVolume.NVRAM_BYTES) {
       requireSize(bytes, Optional.empty());
     }
-    ManagedVolume disk = newVolume(name, bytes, Optional.empty(), Optional.empty());
+    return onLinkOf(owner, newVolume(name, bytes, Optional.empty(), Optional.empty()));
+  }
+
+  private static ManagedVolume onLinkOf(ManagedVolume owner, ManagedVolume fresh) {
+    ManagedVolume disk = fresh;
     for (ManagedVolume.Backing replica : owner.replicas()) {
       disk = disk.with(disk.on(replica.node()).orElseThrow().withAddress(replica.address()));
     }
     return disk;
+  }
+
+  /**
+   * The volume of a rehearsal, on the link of {@code model}. Its ID is fixed, so that each run
+   * deletes any leftovers.
+   */
+  public ManagedVolume allocateForRehearsal(ManagedVolume model, long bytes) throws Refusal {
+    ManagedVolume fresh =
+        onLinkOf(model, allocate(Rehearsals.VOLUME, bytes, Optional.empty(), Optional.empty()));
+    String id =
+        Sha256.hex(context.definitions().cluster().name() + " " + fresh.name()).substring(0, 16);
+    return new ManagedVolume(
+        fresh.name(),
+        id,
+        bytes,
+        fresh.backingBytes(),
+        fresh.minor(),
+        fresh.port(),
+        fresh.replicas(),
+        Optional.empty(),
+        false,
+        VerifyState.NONE,
+        Optional.empty());
   }
 
   /** Takes the space that a disk still needs to reach this size. */

@@ -5,6 +5,7 @@ import ha.storage.feature.StorageFeature;
 import ha.vm.copy.CloneJobs;
 import ha.vm.copy.RenameJobs;
 import ha.vm.drill.DrillJobs;
+import ha.vm.drill.RehearsalJobs;
 import ha.vm.export.ExportJobs;
 import ha.vm.image.ImageJobs;
 import ha.vm.plan.VmJobTypes;
@@ -23,6 +24,7 @@ public final class VmFeature {
               SnapshotJobs.TYPES,
               PatchJobs.TYPES,
               DrillJobs.TYPES,
+              RehearsalJobs.TYPES,
               ExportJobs.TYPES,
               CloneJobs.TYPES,
               RenameJobs.TYPES),

@@ -32,7 +32,11 @@ public record PatchJobs(JobDraft draft) {
               .since(
                   Formats.SERVER_MAINTENANCE, ApiError.upgradeRequired("servers cannot be patched"))
               .changes(ServerWaits.LOCK)
-              .handledBy(ServerWaits.HANDLERS, DrainSteps.HANDLERS, RebootSteps.HANDLERS)
+              .handledBy(
+                  ServerWaits.HANDLERS,
+                  DrainSteps.HANDLERS,
+                  RebootSteps.HANDLERS,
+                  PatchRehearsal.HANDLERS)
               .whenEnded(ServerWaits::liftMoves)
               .whenEnded(PatchFailed::recordResult));
 
@@ -57,6 +61,9 @@ public record PatchJobs(JobDraft draft) {
       }
       UnmanagedVms.on(node, draft).warning().ifPresent(draft.warnings::add);
       job.add(steps(node, request.mode()));
+      if (request.mode() != PatchMode.RETIRE) {
+        job.add(PatchRehearsal.steps(context, node));
+      }
     }
     if (request.mode() == PatchMode.UPDATE) {
       draft.warnings.add(

@@ -39,6 +39,7 @@ public record ServerWaits(JobContext context, Job job) {
               JobAction.DRAIN_NODE,
               JobAction.WAIT_FOR_MIGRATIONS,
               JobAction.WAIT_UNTIL_DRAINED,
+              JobAction.WAIT_UNTIL_HEALTHY,
               JobAction.RETURN_VMS,
               JobAction.WAIT_UNTIL_RETURNED,
               JobAction.DRILL_PLACE,
@@ -175,7 +176,7 @@ public record ServerWaits(JobContext context, Job job) {
         || (!redundancy().isResyncing() && hasWaited(SETTLING));
   }
 
-  private boolean hasWaited(Duration time) {
+  boolean hasWaited(Duration time) {
     return job.changed().plus(time).isBefore(context.at());
   }
 }

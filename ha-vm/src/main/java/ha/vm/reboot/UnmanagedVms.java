@@ -6,6 +6,7 @@ import ha.api.job.VmHost;
 import ha.jobs.JobDraft;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.job.Rehearsals;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +28,11 @@ public record UnmanagedVms(NodeName node, Optional<List<String>> names) {
             .findFirst()
             .flatMap(HostInventory::vm)
             .flatMap(VmHost::running)
-            .map(all -> all.stream().filter(name -> !managed.contains(name)).sorted().toList()));
+            .map(all ->
+                all.stream()
+                    .filter(name -> !managed.contains(name) && !Rehearsals.owns(name))
+                    .sorted()
+                    .toList()));
   }
 
   /** For the preview of a job that can take the server down. */

@@ -1,6 +1,7 @@
 package ha.cli.command.server;
 
 import ha.api.Endpoints;
+import ha.api.Refusal;
 import ha.api.VolumeError;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobCancel;
@@ -48,7 +49,12 @@ import picocli.CommandLine.Option;
           + " run, it omits the tests that can power off a server. Ctrl-C ends the drill and"
           + " deletes its VM."
     },
-    footer = {"%nExamples:", "  hactl drill --cables", "  hactl drill --report >drill.txt"})
+    footer = {
+      "%nExamples:",
+      "  hactl drill --cables",
+      "  hactl drill --rehearse",
+      "  hactl drill --report >drill.txt"
+    })
 public final class DrillCommand implements Callable<Integer> {
   private static final Duration POLL = Duration.ofSeconds(1);
 
@@ -96,12 +102,22 @@ public final class DrillCommand implements Callable<Integer> {
           "Start nothing. Follow the latest drill if it is running, and print its report.")
   private boolean report;
 
+  @Option(
+      names = "--rehearse",
+      description =
+          "Run the rehearsal instead, which starts and migrates a test VM, tests DRBD's fence"
+              + " handler, and never powers off a server.")
+  private boolean rehearse;
+
   public DrillCommand(Context context) {
     this.context = context;
   }
 
   @Override
   public Integer call() {
+    if (rehearse) {
+      return rehearse();
+    }
     Session session = new Session(context);
     if (report) {
       return follow(
@@ -133,6 +149,25 @@ public final class DrillCommand implements Callable<Integer> {
     try (ControlC interrupt = new ControlC()) {
       return follow(jobs.send(confirmed, false).job().orElseThrow(), interrupt::take);
     }
+  }
+
+  private int rehearse() {
+    if (cables
+        || acceptRisk
+        || bridge != null
+        || hypervisor != null
+        || !nodes.isEmpty()
+        || !storage
+            .target(new StorageOptions.NodePairOptions())
+            .equals(VolumeRequest.StorageTarget.DEFAULT)) {
+      throw new CommandFailure(
+          Refusal.invalid(
+                  "a rehearsal uses the settings of your VMs, and powers nothing off",
+                  "omit the options of the drill")
+              .error());
+    }
+    RehearsalRun run = new RehearsalRun(context, options);
+    return report ? run.report() : run.start();
   }
 
   private VolumeRequest request(Session session, boolean powerOff) {
@@ -178,6 +213,13 @@ public final class DrillCommand implements Callable<Integer> {
   }
 
   private int follow(Job start, BooleanSupplier interrupted) {
+    DrillReport result = DrillReport.of(await(context, start, interrupted));
+    context.show(result, result::onto);
+    return result.passed() ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  /** Prints the steps of a drill or a rehearsal until it has ended. */
+  static Job await(Context context, Job start, BooleanSupplier interrupted) {
     Job job = start;
     String shown = "";
     boolean cancels = false;
@@ -197,9 +239,7 @@ public final class DrillCommand implements Callable<Integer> {
       LockSupport.parkNanos(POLL.toNanos());
       job = session.attempt(Endpoints.JOBS).done().flatMap(all -> all.job(start.id())).orElse(job);
     }
-    DrillReport result = DrillReport.of(job);
-    context.show(result, result::onto);
-    return result.passed() ? ExitCode.OK : ExitCode.FAILED;
+    return job;
   }
 
   private static String activity(Job job) {
@@ -207,6 +247,9 @@ public final class DrillCommand implements Callable<Integer> {
       return "Cleaning up: " + job.cause();
     }
     JobStep step = job.step().orElseThrow();
+    if (job.plan().kind() == JobKind.REHEARSAL) {
+      return "  " + step.text();
+    }
     boolean manual =
         detail(job)
             .next(job.result())

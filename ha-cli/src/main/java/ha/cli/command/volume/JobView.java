@@ -263,6 +263,7 @@ final class JobView {
           volumes.getFirst().name() + " is in sync on " + Phrases.all(volumes.getFirst().nodes());
       case PATCH -> patched(job.plan().detail(PatchDetail.class).orElseThrow());
       case DRILL -> "the drill has passed; for its report, run: hactl drill --report";
+      case REHEARSAL -> "the rehearsal has passed";
       case EXPORT_VM -> exported(job.plan().detail(ExportDetail.class).orElseThrow());
       case REMOVE -> name + " and its data were deleted";
       case BENCH -> "the benchmark is complete, and its scratch volumes were deleted";

@@ -22,6 +22,9 @@ import ha.model.definition.Definitions;
 import ha.model.definition.MigrationVolumes;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.Rehearsals;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
@@ -77,6 +80,9 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
         definitions.primitives().stream()
             .filter(p -> device(p).equals(Optional.of(device)))
             .toList();
+    if (found.isEmpty() && Rehearsals.owns(device)) {
+      return rehearse(request);
+    }
     if (found.size() != 1) {
       throw new Refusal(
           RequestError.FENCE_PEER_UNKNOWN,
@@ -102,6 +108,26 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     return request.epoch().isPresent()
         ? CallResult.answered(known(resource, request.peer(), request.epoch().get()))
         : declare(resource, request);
+  }
+
+  /** Commits nothing, so a rehearsal never causes a fence. Its volume blocks instead. */
+  private CallResult rehearse(FencePeerRequest request) throws Refusal {
+    requireOther(request.peer(), "drbd.conf");
+    if (Rehearsals.active(situation.record())
+        .flatMap(Job::step)
+        .filter(step ->
+            step.action() == JobAction.REHEARSAL_PROMOTE
+                && step.nodes().contains(call.receivedBy()))
+        .isEmpty()) {
+      throw new Refusal(
+          RequestError.FENCE_PEER_REFUSED,
+          "the volume of a rehearsal does not continue without its peer",
+          Fix.advice("wait until the cluster has deleted it"));
+    }
+    // The handler must ask twice, as for any other volume.
+    Word word = request.epoch().isPresent() ? Word.OUTDATED : Word.WAIT;
+    return CallResult.answered(
+        new FencePeerAnswer(word, epoch(), "the rehearsal keeps the other replica Secondary"));
   }
 
   /**

@@ -50,6 +50,7 @@ import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
 import ha.policy.options.QuartzCron;
 import ha.storage.job.ManagedVolumeProblems;
+import ha.vm.drill.RehearsalFailed;
 import ha.vm.job.VmNotApplied;
 import ha.vm.reboot.PatchFailed;
 import ha.vm.snapshot.SnapshotProblems;
@@ -257,6 +258,7 @@ public record StatusBuilder(ApiView situation) {
     all.addAll(SnapshotProblems.of(situation.record(), situation.at()));
     for (Definitions d : situation.definitions().stream().toList()) {
       all.addAll(PatchFailed.find(situation.record(), d));
+      all.addAll(RehearsalFailed.find(situation.record(), d));
       all.addAll(VmNotApplied.find(situation.record(), d));
       all.addAll(WrongVolumes.problems(d, situation.record()));
       all.addAll(GuestProblems.of(d, situation.record(), situation.at()));

@@ -11,6 +11,7 @@ import ha.api.backup.Backup;
 import ha.api.backup.NodeArchive;
 import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InventoryQuery;
+import ha.api.job.JobMessages.JobCancel;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VolumeRequest;
@@ -40,6 +41,8 @@ import ha.model.yaml.NodeConfig;
 import ha.storage.host.DrbdConfigFile;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageHost;
+import ha.vm.drill.RehearsalAgent;
+import ha.vm.drill.RehearsalKeeper;
 import ha.vm.host.NodeInventory;
 import ha.vm.image.ImageFiles;
 import ha.vm.image.ImageWatch;
@@ -54,6 +57,7 @@ import ha.vm.usage.UsageQueries;
 import ha.vm.usage.UsageWatch;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +82,7 @@ public final class JobAdapter
   private final JobRunner runner;
   private final ResyncWait resyncWait;
   private final SshWatch logins;
+  private final RehearsalKeeper rehearsals;
   private final SnapshotWatch snapshots;
   private final VmQueries vms;
   private final UsageWatch usage;
@@ -106,9 +111,11 @@ public final class JobAdapter
             commands,
             config.directory(),
             config.stateDirectory().toAbsolutePath().resolve("backup"));
+    rehearsals = keepRehearsals(tasks);
     NodeServices services =
         NodeServices.of(
             host,
+            rehearsals,
             ImageFiles.LOCAL,
             repositories,
             new BackupHost(repositories, this),
@@ -134,6 +141,27 @@ public final class JobAdapter
         new UsageWatch(
             self, host, config.stateDirectory().resolve("load"), new GuestAddresses(vms, tasks));
     usage.schedule(tasks);
+  }
+
+  private RehearsalKeeper keepRehearsals(DaemonTasks tasks) {
+    var agent =
+        new RehearsalAgent(
+            self,
+            AgentAdapter.settings(config),
+            tasks::latest,
+            () -> logins().prepare(() -> Duration.ofMinutes(1)));
+    String file = config.stateDirectory().toAbsolutePath().resolve("rehearsal.json").toString();
+    var keeper =
+        new RehearsalKeeper(
+            self,
+            host,
+            file,
+            agent,
+            id -> {
+              var _ = api.send(Endpoints.CANCEL_JOB, new JobCancel(id, false));
+            });
+    keeper.schedule(tasks);
+    return keeper;
   }
 
   public SshWatch logins() {
@@ -224,5 +252,6 @@ public final class JobAdapter
     runner.stop();
     threads.interruptAll();
     snapshots.stop();
+    rehearsals.close();
   }
 }
