@@ -149,7 +149,7 @@ public final class JobAdapter
             self,
             AgentAdapter.settings(config),
             tasks::latest,
-            () -> logins().prepare(() -> Duration.ofMinutes(1)));
+            () -> logins().prepare(Duration.ofMinutes(1)));
     String file = config.stateDirectory().toAbsolutePath().resolve("rehearsal.json").toString();
     var keeper =
         new RehearsalKeeper(
