@@ -20,7 +20,7 @@ public record NativeTransport(InetAddress target) {
   /** The default range in libvirt's qemu.conf. Each migration takes the first free port. */
   private static final int FIRST_PORT = 49_152;
 
-  static final int LAST_PORT = 49_215;
+  public static final int LAST_PORT = 49_215;
 
   public static final String PORTS = "TCP ports " + FIRST_PORT + " to " + LAST_PORT;
 

@@ -1,6 +1,7 @@
 package ha.host.drbd;
 
 import ha.host.ToolText;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,6 +17,20 @@ public record DrbdDump(String text) {
   private static final Pattern AT_BOOT = Pattern.compile("(?m)^\\s*become-primary-on\\s+[^;]+;");
   private static final Pattern AUTO_PROMOTE =
       Pattern.compile("(?m)^\\s*auto-promote\\s*(\\w*)\\s*;");
+
+  private static final Pattern PROTOCOL = Pattern.compile("(?m)^\\s*protocol\\s+(\\w)\\s*;");
+  private static final Pattern HANDLER =
+      Pattern.compile("(?m)^\\s*fence-peer\\s(?:[^;]*[\\s\"])?(/[^\\s\";]*had-fence-peer)");
+
+  /** The path of our fence-peer handler, if it is absolute. The resource overrides "common". */
+  public Optional<String> fenceHandler() {
+    return ToolText.found(HANDLER, text).reduce((_, last) -> last);
+  }
+
+  /** True if a write completes only after it has reached the peer's disk. */
+  public boolean isSynchronous() {
+    return ToolText.found(PROTOCOL, text).reduce("C", (_, last) -> last).equalsIgnoreCase("C");
+  }
 
   public Stream<String> resources() {
     return ToolText.found(RESOURCE, text);

@@ -193,6 +193,12 @@ public record LibvirtDriver(String uri) implements HypervisorDriver {
     return virsh("create", file.toString());
   }
 
+  /** Starts QEMU with a paused guest. libvirt destroys the domain when virsh exits. */
+  public ToolQuery<String> testStart(String xml) {
+    return ToolQuery.text(
+        withInput(xml, virsh("create", "/dev/stdin", "--paused", "--autodestroy")));
+  }
+
   public List<String> shutdown(String domain) {
     return virsh("shutdown", domain);
   }

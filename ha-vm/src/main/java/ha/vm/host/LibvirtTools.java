@@ -4,6 +4,7 @@ import ha.agents.guest.StartCheck;
 import ha.agents.vm.HostQueries;
 import ha.api.job.VmHost.HypervisorFacts;
 import ha.host.domain.CpuModels;
+import ha.host.domain.StartTestVm;
 import ha.host.libvirt.DomainCapabilities;
 import ha.host.libvirt.GuestPlatform;
 import ha.host.libvirt.LibvirtDriver;
@@ -46,7 +47,9 @@ public record LibvirtTools(StorageTools tools) {
   }
 
   List<String> running() throws IOException, InterruptedException {
-    return tools.query(VIRSH.activeNames());
+    return tools.query(VIRSH.activeNames()).stream()
+        .filter(name -> !name.equals(StartTestVm.NAME))
+        .toList();
   }
 
   private List<FirmwarePackage> firmwarePackages() throws IOException, InterruptedException {

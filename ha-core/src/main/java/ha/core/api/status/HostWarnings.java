@@ -53,6 +53,16 @@ final class HostWarnings {
           new NodeProblems.VolumeFilesNotRestored(node, problem.text(), problem.next());
       case MIGRATION_LOGIN ->
           new NodeProblems.MigrationLoginFailed(node, problem.text(), problem.next());
+      case TEST_VM -> new NodeProblems.TestVmFailed(node, problem.text(), problem.next());
+      case DRBD_SETUP -> new NodeProblems.DrbdSetupBroken(node, problem.text(), problem.next());
+      case LOGICAL_VOLUMES ->
+          new NodeProblems.LogicalVolumeNotFound(node, problem.text(), problem.next());
+      case PEER_PORTS -> new NodeProblems.PeerPortBlocked(node, problem.text(), problem.next());
+      case FREE_SPACE ->
+          new NodeProblems.SystemDirectoryUnwritable(node, problem.text(), problem.next());
+      case NEXT_BOOT -> new NodeProblems.NextBootAtRisk(node, problem.text(), problem.next());
+      case BACKUP_ACCESS ->
+          new NodeProblems.BackupAccessFailed(node, problem.text(), problem.next());
       case START_AT_BOOT -> new NotEnabledAtBoot(node, problem.text(), problem.next());
     };
   }

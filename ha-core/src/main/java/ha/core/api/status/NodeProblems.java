@@ -194,6 +194,20 @@ public interface NodeProblems {
 
   record MigrationLoginFailed(NodeName node, String detail, String next) implements OfHost {}
 
+  record TestVmFailed(NodeName node, String detail, String next) implements OfHost {}
+
+  record DrbdSetupBroken(NodeName node, String detail, String next) implements OfHost {}
+
+  record LogicalVolumeNotFound(NodeName node, String detail, String next) implements OfHost {}
+
+  record PeerPortBlocked(NodeName node, String detail, String next) implements OfHost {}
+
+  record SystemDirectoryUnwritable(NodeName node, String detail, String next) implements OfHost {}
+
+  record NextBootAtRisk(NodeName node, String detail, String next) implements OfHost {}
+
+  record BackupAccessFailed(NodeName node, String detail, String next) implements OfHost {}
+
   /** A kind of host problem that only a newer version knows. */
   record OtherHostProblem(NodeName node, String detail, String next, String subject)
       implements OfHost {}

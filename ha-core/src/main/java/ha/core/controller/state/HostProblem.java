@@ -25,7 +25,14 @@ public record HostProblem(String text, String next, String remedy) {
     FILE_DESCRIPTORS,
     START_AT_BOOT,
     VOLUME_FILES,
-    MIGRATION_LOGIN;
+    MIGRATION_LOGIN,
+    TEST_VM,
+    DRBD_SETUP,
+    LOGICAL_VOLUMES,
+    PEER_PORTS,
+    FREE_SPACE,
+    NEXT_BOOT,
+    BACKUP_ACCESS;
 
     /** The name of the attribute. */
     public String attribute() {

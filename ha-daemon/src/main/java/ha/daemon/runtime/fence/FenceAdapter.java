@@ -71,6 +71,7 @@ import org.slf4j.LoggerFactory;
 public final class FenceAdapter implements FenceDevices, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FenceAdapter.class);
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration WATCH_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration UNFENCE_AGAIN = Duration.ofSeconds(5);
 
   private static final Path PRODUCT_UUID = Path.of("/sys/class/dmi/id/product_uuid");
@@ -418,6 +419,19 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     }
     all.addAll(present.readings().check(node, levels));
     return all.isEmpty() ? Optional.empty() : Optional.of(new NodeDeviceChecks(node, all));
+  }
+
+  /**
+   * Logs in to the BMCs of a node. Other devices need a process, and wait for their round. Blocks.
+   */
+  public void watchBmcs(NodeName node) {
+    Target target = new Target(node, Incarnation.UNKNOWN);
+    for (FenceDevice device : power(node)) {
+      if (bmcs.containsKey(device.id()) && !isFencing()) {
+        rounds.watch(
+            node, device.id(), () -> device.monitor(target, Deadline.after(WATCH_TIMEOUT)));
+      }
+    }
   }
 
   /** The links are open: see {@link PowerReadings#PowerReadings}. */

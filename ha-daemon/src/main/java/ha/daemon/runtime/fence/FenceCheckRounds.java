@@ -6,6 +6,7 @@ import ha.fencing.FenceAttempt;
 import ha.fencing.NodeDeviceChecks;
 import ha.fencing.device.Cause;
 import ha.fencing.device.FenceResult;
+import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.definition.ClusterSettings;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -144,6 +146,23 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
 
   private static boolean needsAPerson(NodeDeviceChecks found) {
     return found.devices().stream().anyMatch(device -> device.result().cause().lasting());
+  }
+
+  /**
+   * Tests a device between the rounds, without a log entry. A failure only schedules a round, so
+   * one lost reply raises no warning. Blocks.
+   */
+  void watch(NodeName node, DeviceId device, Supplier<FenceResult> login) {
+    synchronized (this) {
+      // The rounds retry a failing device, and further failed logins could lock its account.
+      if (!current || !others.contains(node) || failing.containsKey(device + "/" + node)) {
+        return;
+      }
+    }
+    FenceResult result = login.get();
+    if (!result.success() && result.cause() != Cause.BUSY) {
+      soon();
+    }
   }
 
   /** Checks the devices of one node immediately. Does not block. */

@@ -15,6 +15,7 @@ import ha.model.Durations;
 import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Term;
+import ha.model.definition.ClusterSettings;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.hardware.HardwareSettings;
@@ -34,6 +35,9 @@ public final class HardwareAdapter implements AutoCloseable {
 
   private static final Duration SENSOR_TICK = Duration.ofSeconds(1);
   private static final Duration MIN_INVENTORY_INTERVAL = Duration.ofMillis(500);
+
+  /** A login cancels a sensor read, so the interval is longer than the timeout of that read. */
+  private static final Duration BMC_LOGIN_INTERVAL = SensorPoll.READ_TIMEOUT.plusSeconds(15);
 
   private final FenceAdapter fences;
   private final DaemonTasks tasks;
@@ -67,6 +71,21 @@ public final class HardwareAdapter implements AutoCloseable {
     new UplinkWatch(self, Path.of("/"), loop::post, tasks, LinkEvents::follow, bridges::check)
         .schedule();
     tasks.onChange((_, state) -> changed(state));
+    var _ =
+        tasks.repeatWhile(
+            "bmc-logins",
+            BMC_LOGIN_INTERVAL,
+            Urgency.DEFERRABLE,
+            state -> state.mayAct() && !state.record().volumes().isEmpty(),
+            this::watchBmcs);
+  }
+
+  private void watchBmcs(CoreSnapshot state) {
+    ClusterRecord record = state.record();
+    if (record.members().size() < ClusterSettings.FEW_NODES
+        && !mayNeedFencing(state.definitions().orElseThrow(), record, Instant.now())) {
+      record.members().keySet().forEach(fences::watchBmcs);
+    }
   }
 
   private void changed(CoreSnapshot state) {

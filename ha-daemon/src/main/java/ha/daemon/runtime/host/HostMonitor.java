@@ -66,6 +66,11 @@ public final class HostMonitor implements AutoCloseable {
     }
   }
 
+  /** False for a daemon that may share its host with others, such as that of a demo. */
+  public static boolean runsAsService() {
+    return new BootCheck(Path.of("/")).runsAsService();
+  }
+
   /** Records the result of a check. Thread-safe. */
   public void report(Kind kind, Optional<HostProblem> problem) {
     found.put(kind, problem);

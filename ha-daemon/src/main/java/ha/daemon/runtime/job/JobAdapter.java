@@ -24,6 +24,7 @@ import ha.core.api.config.JobFeatures;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
 import ha.daemon.runtime.agent.AgentAdapter;
+import ha.daemon.runtime.check.ReadinessChecks;
 import ha.daemon.runtime.host.HostMonitor;
 import ha.daemon.runtime.host.InstalledVersion;
 import ha.daemon.secret.BackupSetup;
@@ -134,6 +135,9 @@ public final class JobAdapter
     var repairs =
         new HostRepairs(self, api, monitor, attributes, request -> tryToStart(request).isEmpty());
     repairs.schedule(host, tasks);
+    if (HostMonitor.runsAsService()) {
+      ReadinessChecks.schedule(config, host, repositories, tasks, monitor);
+    }
     logins = repairs.watchLogins(host, tasks);
     resyncWait = new ResyncWait(self, host, tasks, api);
     vms = new VmQueries(host, definitions, api);

@@ -200,6 +200,30 @@ class FenceCheckRoundsTest {
   }
 
   @Test
+  void aFailedLoginBetweenTheRoundsSchedulesOneAndIsNotRepeated() {
+    NodeName bob = new NodeName("bob");
+    DeviceId pdu = new DeviceId("pdu");
+    rounds.use(ConfigLoader.recorded(YAML).orElseThrow());
+    clock.wakeFirst();
+    rounds.watch(bob, pdu, attempt(Cause.ON_CONFIRMED)::result);
+    rounds.watch(bob, pdu, attempt(Cause.BUSY)::result);
+    assertThat(clock.delays()).containsExactly(Duration.ofHours(1));
+
+    rounds.watch(bob, pdu, attempt(Cause.BAD_PASSWORD)::result);
+    assertThat(clock.delays()).containsExactly(Duration.ofSeconds(3));
+    assertThat(told).isEmpty();
+
+    clock.wakeFirst();
+    rounds.attempted(bob, attempt(Cause.BAD_PASSWORD));
+    rounds.watch(
+        bob,
+        pdu,
+        () -> {
+          throw new AssertionError("a known failure gets no additional login");
+        });
+  }
+
+  @Test
   void changeDuringARoundSchedulesAnEarlyRound() {
     rounds.use(ConfigLoader.recorded(YAML).orElseThrow());
     Duration soon = clock.delays().getFirst();

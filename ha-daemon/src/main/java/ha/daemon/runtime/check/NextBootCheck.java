@@ -1,0 +1,125 @@
+package ha.daemon.runtime.check;
+
+import ha.agents.vm.HostQueries;
+import ha.core.controller.state.HostProblem;
+import ha.host.ToolQuery;
+import ha.host.ToolText;
+import ha.membership.links.KeyStore;
+import ha.membership.links.LinksException;
+import ha.model.system.OptionalFiles;
+import ha.model.yaml.NodeConfig;
+import ha.model.yaml.NodeConfigReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Reads what the server needs to rejoin after a reboot or a fence. */
+record NextBootCheck(NodeConfig running) implements ReadinessCheck {
+  private static final String IMAGE = "vmlinuz-";
+  private static final String INTERFACES = "/etc/network/interfaces";
+  private static final Pattern NUMBER = Pattern.compile("([0-9]{1,9})");
+
+  @Override
+  public Optional<String> inputs(CheckedServer server) {
+    String modules = "/lib/modules/" + newestKernel(server).orElse("");
+    return Optional.of(
+        server.fingerprint(
+            running.file().toAbsolutePath().toString(),
+            running.keyFile().toAbsolutePath().toString(),
+            "/etc/modprobe.d/*",
+            modules + "/modules.dep.bin",
+            modules + "/kernel/drivers/block/drbd/*",
+            INTERFACES,
+            INTERFACES + ".d/*"));
+  }
+
+  @Override
+  public Optional<HostProblem> run(CheckedServer server) throws IOException, InterruptedException {
+    Optional<HostProblem> module = module(server);
+    Optional<HostProblem> network = network(server);
+    return daemon().or(() -> module).or(() -> network);
+  }
+
+  private Optional<HostProblem> daemon() {
+    String text = "the daemon would not start after a reboot: ";
+    String remedy = "correct that file on " + running.node();
+    try {
+      NodeConfig next = NodeConfigReader.read(running.file(), _ -> {});
+      var _ = new KeyStore(next.keyFile(), next.previousKeyFile()).read();
+      return next.node().equals(running.node())
+          ? Optional.empty()
+          : CheckedServer.problem(text + running.file() + " names the node " + next.node(), remedy);
+    } catch (NodeConfigReader.InvalidNodeConfig | LinksException e) {
+      return CheckedServer.problem(
+          text + String.valueOf(e.getMessage()).lines().findFirst().orElse(""), remedy);
+    }
+  }
+
+  /**
+   * Boot loaders choose the highest version by default. Without any image, this is the running
+   * kernel.
+   */
+  private static Optional<String> newestKernel(CheckedServer server) {
+    return OptionalFiles.entries(server.at("/boot"), IMAGE + "[1-9]*").stream()
+        .map(image -> image.getFileName().toString().substring(IMAGE.length()))
+        .filter(version -> Files.isDirectory(server.at("/lib/modules/" + version)))
+        .max(Comparator.comparing(NextBootCheck::numbers, Arrays::compare))
+        .or(() -> OptionalFiles.text(server.at("/proc/sys/kernel/osrelease")));
+  }
+
+  private static int[] numbers(String version) {
+    return ToolText.found(NUMBER, version).mapToInt(Integer::parseInt).toArray();
+  }
+
+  private static Optional<HostProblem> module(CheckedServer server)
+      throws IOException, InterruptedException {
+    String kernel =
+        newestKernel(server).orElseThrow(() -> new IOException("the kernel version is unknown"));
+    Optional<String> cause;
+    try {
+      cause =
+          server
+              .query(
+                  ToolQuery.lines(
+                      List.of("modprobe", "--show-depends", "--set-version=" + kernel, "drbd")))
+              .stream()
+              .flatMap(step -> obstacle(server, step).stream())
+              .findFirst();
+    } catch (HostQueries.QueryFailed e) {
+      cause = Optional.of(String.valueOf(e.getMessage()));
+    }
+    return cause.flatMap(text ->
+        CheckedServer.problem(
+            "the kernel " + kernel + " could not load DRBD after a reboot: " + text,
+            "install the DRBD module for that kernel, and check /etc/modprobe.d"));
+  }
+
+  private static Optional<String> obstacle(CheckedServer server, String step) {
+    String[] words = step.split(" ", 3);
+    if (step.startsWith("insmod /") && Files.notExists(server.at(words[1]))) {
+      return Optional.of(words[1] + " does not exist");
+    }
+    return step.matches("install (\\S*/)?(true|false)\\b.*")
+        ? Optional.of("an 'install' rule disables the module")
+        : Optional.empty();
+  }
+
+  /** After a syntax error, ifupdown configures no interface at all. */
+  private static Optional<HostProblem> network(CheckedServer server)
+      throws IOException, InterruptedException {
+    try {
+      if (Files.exists(server.at(INTERFACES)) && server.host().hasProgram("ifquery")) {
+        server.query(ToolQuery.text(List.of("ifquery", "--list", "--all")));
+      }
+      return Optional.empty();
+    } catch (HostQueries.QueryFailed e) {
+      return CheckedServer.problem(
+          "the network would not start after a reboot: " + e.getMessage(),
+          "correct " + INTERFACES + " on that node");
+    }
+  }
+}

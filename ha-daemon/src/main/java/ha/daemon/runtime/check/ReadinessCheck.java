@@ -1,0 +1,23 @@
+package ha.daemon.runtime.check;
+
+import ha.core.controller.state.HostProblem;
+import java.io.IOException;
+import java.util.Optional;
+
+/** One check of this host. It only reports. Its methods may block. */
+interface ReadinessCheck {
+  /**
+   * A text that changes when the result may have changed. Empty if the check starts no program, and
+   * can therefore run each time.
+   */
+  default Optional<String> inputs(CheckedServer server) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the first problem.
+   *
+   * @throws IOException if the result is unknown, for example after a timeout
+   */
+  Optional<HostProblem> run(CheckedServer server) throws IOException, InterruptedException;
+}

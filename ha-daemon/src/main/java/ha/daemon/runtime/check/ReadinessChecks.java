@@ -1,0 +1,49 @@
+package ha.daemon.runtime.check;
+
+import ha.backup.restic.ResticRepositories;
+import ha.core.controller.state.HostProblem;
+import ha.daemon.runtime.host.HostMonitor;
+import ha.host.schedule.CoreSnapshot;
+import ha.host.schedule.DaemonTasks;
+import ha.model.NodeName;
+import ha.model.yaml.NodeConfig;
+import ha.storage.host.StorageHost;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** The list of this host's readiness checks. */
+public final class ReadinessChecks {
+  private ReadinessChecks() {}
+
+  /** Each check has its own task, because a disk or a mount may hang. */
+  public static void schedule(
+      NodeConfig config,
+      StorageHost host,
+      ResticRepositories repositories,
+      DaemonTasks tasks,
+      HostMonitor monitor) {
+    NodeName self = config.node();
+    Map.of(
+            HostProblem.Kind.TEST_VM, new TestVmCheck(),
+            HostProblem.Kind.DRBD_SETUP, new DrbdSetupCheck(config.socket()),
+            HostProblem.Kind.LOGICAL_VOLUMES, new LogicalVolumeCheck(),
+            HostProblem.Kind.PEER_PORTS, new PeerPortCheck(PeerPortCheck::connect),
+            HostProblem.Kind.FREE_SPACE,
+                new FreeSpaceCheck(config.stateDirectory(), path -> path.toFile().getUsableSpace()),
+            HostProblem.Kind.NEXT_BOOT, new NextBootCheck(config),
+            HostProblem.Kind.BACKUP_ACCESS, new BackupAccessCheck(repositories))
+        .forEach((kind, check) -> {
+          var _ =
+              new ReadinessTask(
+                  check,
+                  tasks,
+                  state -> hasVolumes(self, state) && !state.inMaintenance(self),
+                  state -> new CheckedServer(self, host, Path.of("/"), state),
+                  problem -> monitor.report(kind, problem));
+        });
+  }
+
+  private static boolean hasVolumes(NodeName self, CoreSnapshot state) {
+    return state.record().volumes().stream().anyMatch(volume -> volume.on(self).isPresent());
+  }
+}

@@ -1,0 +1,123 @@
+package ha.daemon.runtime.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.core.controller.state.HostProblem;
+import ha.host.schedule.VirtualTasks;
+import ha.model.ledger.ClusterRecord;
+import ha.storage.simulated.SimulatedHost;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class ReadinessTaskTest {
+  private final VirtualTasks daemon = new VirtualTasks();
+  private String files = "first";
+  private boolean needed = true;
+  private boolean broken;
+  private boolean slow;
+  private int runs;
+  private Optional<HostProblem> reported = Optional.empty();
+
+  @BeforeEach
+  void schedule() {
+    ReadinessCheck check =
+        new ReadinessCheck() {
+          @Override
+          public Optional<String> inputs(CheckedServer server) {
+            return Optional.of(files);
+          }
+
+          @Override
+          public Optional<HostProblem> run(CheckedServer server) throws IOException {
+            runs++;
+            if (slow) {
+              throw new IOException("timeout");
+            }
+            return broken
+                ? CheckedServer.problem("error in run " + runs, "fix it")
+                : Optional.empty();
+          }
+        };
+    var _ =
+        new ReadinessTask(
+            check,
+            daemon.tasks,
+            _ -> needed,
+            state ->
+                new CheckedServer(
+                    ReadinessChecksTest.ALICE, new SimulatedHost(), Path.of("/"), state),
+            problem -> reported = problem);
+    daemon.publish(ReadinessChecksTest.DEFINITIONS, ClusterRecord.EMPTY);
+  }
+
+  private Optional<HostProblem> after(int seconds) {
+    daemon.pass(Duration.ofSeconds(seconds));
+    return reported;
+  }
+
+  private void change(boolean breaks) {
+    broken = breaks;
+    files += "changed";
+  }
+
+  @Test
+  void anUnchangedHostIsCheckedOnceAnHour() {
+    after(3500);
+    assertThat(runs).isEqualTo(1);
+    after(200);
+    assertThat(runs).isEqualTo(2);
+  }
+
+  @Test
+  void aChangeBeginsAndEndsOneWarning() {
+    change(true);
+    HostProblem first = after(25).orElseThrow();
+    assertThat(after(3600)).contains(first);
+    assertThat(runs).as("the retries slow down").isLessThan(30);
+    change(false);
+    assertThat(after(15)).isEmpty();
+  }
+
+  @Test
+  void aWarningAlsoEndsAfterAnUnnoticedRepair() {
+    change(true);
+    assertThat(after(25)).isPresent();
+    broken = false;
+    assertThat(after(30)).isEmpty();
+  }
+
+  @Test
+  void oneFailureIsNotReported() {
+    change(true);
+    assertThat(after(16)).isEmpty();
+    assertThat(runs).isEqualTo(2);
+  }
+
+  @Test
+  void aTimeoutNeitherBeginsNorEndsAWarning() {
+    slow = true;
+    change(true);
+    assertThat(after(300)).isEmpty();
+    slow = false;
+    assertThat(after(150)).isPresent();
+    slow = true;
+    change(false);
+    assertThat(after(300)).isPresent();
+  }
+
+  @Test
+  void maintenanceWithdrawsTheWarningAndItsEndRepeatsTheCheck() {
+    change(true);
+    after(25);
+    needed = false;
+    runs = 0;
+    assertThat(after(60)).isEmpty();
+    assertThat(runs).isZero();
+    needed = true;
+    assertThat(after(25)).isPresent();
+  }
+}
