@@ -135,7 +135,8 @@ class Trial:
         with self.undisturbed():
             with self.applied([mistake.change]):
                 took = self.rehearse_for(mistake)
-                self.result.noticed = took + self.measure("the report", lambda: self.is_noticed(mistake), REPORT_SECONDS)
+                took += self.measure("the report", lambda: self.is_noticed(mistake), REPORT_SECONDS)
+                self.result.noticed = took
             took = self.rehearse_for(mistake)
             self.result.cleared = took + self.measure("the end of the warning", self.is_healthy, CLEAR_SECONDS)
 

@@ -71,6 +71,7 @@ DOCKER_FIREWALL = Change(
     f"modprobe br_netfilter; {IPTABLES} -P FORWARD DROP", f"{IPTABLES} -P FORWARD ACCEPT; rmmod br_netfilter"
 )
 HOSTS_ENTRY = Change("echo '10.0.0.77 alice' >>/etc/hosts", "sed -i /^10.0.0.77/d /etc/hosts")
+PRIVATE_LIBVIRT = Change("chmod 700 /var/lib/libvirt", "chmod 755 /var/lib/libvirt")
 ADDRESS = "192.168.9.2/24 dev vec1"
 
 MISTAKES = (
@@ -108,7 +109,7 @@ MISTAKES = (
     Mistake("firewalls/bmc-blocked", block("OUTPUT -p udp --dport 623"), ("fence-device-failed",)),
     Mistake("permissions/no-root-login", NO_ROOT_LOGIN, ("migration-login-failed",)),
     Mistake("permissions/handler-not-executable", edit(HANDLER, "chmod 644"), ("drbd-setup-broken",)),
-    Mistake("permissions/libvirt-private", Change("chmod 700 /var/lib/libvirt", "chmod 755 /var/lib/libvirt"), NO_START),
+    Mistake("permissions/libvirt-private", PRIVATE_LIBVIRT, NO_START),
     Mistake("space/root-nearly-full", fill("/var/log", leave_kib=20_000), ("state-disk-problem",)),
     Mistake("space/run-full", fill("/run"), ("system-directory-unwritable",)),
 )

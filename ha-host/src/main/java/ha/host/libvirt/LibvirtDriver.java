@@ -194,9 +194,8 @@ public record LibvirtDriver(String uri) implements HypervisorDriver {
   }
 
   /** Starts QEMU with a paused guest. libvirt destroys the domain when virsh exits. */
-  public ToolQuery<String> testStart(String xml) {
-    return ToolQuery.text(
-        withInput(xml, virsh("create", "/dev/stdin", "--paused", "--autodestroy")));
+  public ToolQuery<String> testStart(String file) {
+    return ToolQuery.text(virsh("create", file, "--paused", "--autodestroy"));
   }
 
   public List<String> shutdown(String domain) {

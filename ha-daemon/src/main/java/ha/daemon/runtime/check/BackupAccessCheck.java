@@ -26,6 +26,13 @@ record BackupAccessCheck(ResticRepositories repositories) implements ReadinessCh
                         : "/etc/{hosts,resolv.conf}"));
   }
 
+  @Override
+  public Optional<HostProblem> whileBlocked() {
+    return CheckedServer.problem(
+        "backups and restores cannot run: the file system of the repository does not respond",
+        "check the backup server, the network and the mount");
+  }
+
   private static Optional<RepositoryAddress> repository(CheckedServer server) {
     return server
         .state()

@@ -93,6 +93,11 @@ record DrbdSetupCheck(Path socket) implements ReadinessCheck {
       return CheckedServer.problem(
           file + " does not use protocol C, so a failover can lose writes", undo);
     }
+    if (!dump.minors()
+        .allMatch(volume.disks().stream().map(ManagedVolume::minor).toList()::contains)) {
+      return CheckedServer.problem(
+          file + " names a DRBD device that does not belong to the volume", undo);
+    }
     Optional<String> handler = dump.fenceHandler();
     return handler.isPresent() && !server.host().hasProgram(handler.get())
         ? CheckedServer.problem(

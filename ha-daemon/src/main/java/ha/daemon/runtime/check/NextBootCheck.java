@@ -11,6 +11,7 @@ import ha.model.yaml.NodeConfig;
 import ha.model.yaml.NodeConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 
 /** Reads what the server needs to rejoin after a reboot or a fence. */
 record NextBootCheck(NodeConfig running) implements ReadinessCheck {
+  private static final String UNIT = "/etc/systemd/system/had.service";
   private static final String IMAGE = "vmlinuz-";
   private static final String INTERFACES = "/etc/network/interfaces";
   private static final Pattern NUMBER = Pattern.compile("([0-9]{1,9})");
@@ -30,6 +32,7 @@ record NextBootCheck(NodeConfig running) implements ReadinessCheck {
         server.fingerprint(
             running.file().toAbsolutePath().toString(),
             running.keyFile().toAbsolutePath().toString(),
+            UNIT,
             "/etc/modprobe.d/*",
             modules + "/modules.dep.bin",
             modules + "/kernel/drivers/block/drbd/*",
@@ -41,11 +44,15 @@ record NextBootCheck(NodeConfig running) implements ReadinessCheck {
   public Optional<HostProblem> run(CheckedServer server) throws IOException, InterruptedException {
     Optional<HostProblem> module = module(server);
     Optional<HostProblem> network = network(server);
-    return daemon().or(() -> module).or(() -> network);
+    return daemon(server).or(() -> module).or(() -> network);
   }
 
-  private Optional<HostProblem> daemon() {
+  private Optional<HostProblem> daemon(CheckedServer server) {
     String text = "the daemon would not start after a reboot: ";
+    if (OptionalFiles.target(server.at(UNIT)).equals(Optional.of(Path.of("/dev/null")))) {
+      return CheckedServer.problem(
+          text + "had.service is masked", "run on that node: systemctl unmask had");
+    }
     String remedy = "correct that file on " + running.node();
     try {
       NodeConfig next = NodeConfigReader.read(running.file(), _ -> {});

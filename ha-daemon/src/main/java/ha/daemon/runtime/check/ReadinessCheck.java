@@ -2,6 +2,7 @@ package ha.daemon.runtime.check;
 
 import ha.core.controller.state.HostProblem;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /** One check of this host. It only reports. Its methods may block. */
@@ -11,6 +12,16 @@ interface ReadinessCheck {
    * can therefore run each time.
    */
   default Optional<String> inputs(CheckedServer server) {
+    return Optional.empty();
+  }
+
+  /** How long the check waits after this node's last start, stop, probe or migration. */
+  default Duration quietPeriod() {
+    return Duration.ZERO;
+  }
+
+  /** The problem to report while {@link #inputs} blocks, as it does on a hanging mount. */
+  default Optional<HostProblem> whileBlocked() {
     return Optional.empty();
   }
 

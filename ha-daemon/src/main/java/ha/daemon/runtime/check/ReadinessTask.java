@@ -7,6 +7,7 @@ import ha.host.schedule.PeriodicTask;
 import ha.host.schedule.TaskScheduler;
 import ha.model.Durations;
 import ha.model.MonoTime;
+import ha.model.plan.PlannedAction;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,10 +17,11 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats one check when its inputs change or its result expires. Not thread-safe. */
+/** Repeats one check when its inputs change or its result expires. */
 final class ReadinessTask {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration INTERVAL = Duration.ofSeconds(15);
+  private static final Duration BLOCKED = Duration.ofMinutes(1);
   private static final Duration VALID = Duration.ofHours(1);
   private static final Duration MAX_RETRY = Duration.ofMinutes(5);
 
@@ -33,6 +35,11 @@ final class ReadinessTask {
   private Optional<String> inputs = Optional.empty();
   private MonoTime expiry;
   private int failures;
+  private volatile MonoTime quietFrom;
+
+  // Shared with the task that detects a blocked run.
+  private Optional<MonoTime> readingSince = Optional.empty();
+  private boolean blocked;
 
   ReadinessTask(
       ReadinessCheck check,
@@ -44,6 +51,12 @@ final class ReadinessTask {
     this.tasks = tasks;
     this.report = report;
     expiry = tasks.now();
+    quietFrom = tasks.now();
+    tasks.onChange((before, _) -> {
+      if (isBusy(before)) {
+        quietFrom = tasks.now().plus(check.quietPeriod());
+      }
+    });
     task =
         tasks.repeatWhile(
             check.getClass().getSimpleName(),
@@ -55,23 +68,68 @@ final class ReadinessTask {
                 inputs = Optional.empty();
                 failures = 0;
                 report.accept(Optional.empty());
-              } else if (state.operations().stream().noneMatch(one -> one.interval().isZero())) {
+              } else if (!isBusy(state) && !tasks.now().before(quietFrom)) {
                 run(server.apply(state));
               }
             });
+    check
+        .whileBlocked()
+        .ifPresent(problem ->
+            tasks.repeat(
+                "blocked-check",
+                INTERVAL,
+                TaskScheduler.Urgency.DEFERRABLE,
+                () -> reportIfBlocked(problem)));
+  }
+
+  private static boolean isBusy(CoreSnapshot state) {
+    for (PlannedAction.Operation running : state.operations()) {
+      if (running.interval().isZero()) {
+        return true;
+      }
+    }
+    return state.fencing();
+  }
+
+  private synchronized void reportIfBlocked(HostProblem problem) {
+    if (readingSince.filter(since -> since.plus(BLOCKED).before(tasks.now())).isPresent()) {
+      blocked = true;
+      report.accept(Optional.of(problem));
+    }
+  }
+
+  private synchronized void beginReading() {
+    readingSince = Optional.of(tasks.now());
+    blocked = false;
+  }
+
+  /** True if the reading was reported as blocked. */
+  private synchronized boolean endReading() {
+    readingSince = Optional.empty();
+    return blocked;
   }
 
   private void run(CheckedServer server) throws InterruptedException {
+    beginReading();
     Optional<String> current = check.inputs(server);
-    if (!current.equals(inputs)) {
+    boolean changed = inputs.isPresent() && !current.equals(inputs);
+    MonoTime start = tasks.now();
+    if (endReading() || !current.equals(inputs)) {
       inputs = current;
-      failures = 0;
+      // A service that keeps crashing changes the inputs in each run.
+      failures = Math.min(failures, 1);
     } else if (current.isPresent() && tasks.now().before(expiry)) {
       return;
     }
     try {
       Optional<HostProblem> found = check.run(server);
       failures = found.isPresent() ? failures + 1 : 0;
+      if (failures == 1
+          && changed
+          && start.plus(INTERVAL).before(tasks.now())
+          && current.equals(check.inputs(server))) {
+        failures++; // The change is complete, and a second slow run would only delay the report.
+      }
       expiry =
           tasks
               .now()

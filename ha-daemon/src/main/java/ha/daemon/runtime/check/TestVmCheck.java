@@ -7,6 +7,7 @@ import ha.host.domain.StartTestVm;
 import ha.host.libvirt.LibvirtDriver;
 import ha.model.vm.VmRecord;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -16,6 +17,7 @@ import java.util.Optional;
  */
 final class TestVmCheck implements ReadinessCheck {
   private static final LibvirtDriver VIRSH = LibvirtDriver.SYSTEM;
+  private static final String FILE = "/run/had/checks/" + StartTestVm.NAME + ".xml";
 
   @Override
   public Optional<String> inputs(CheckedServer server) {
@@ -50,6 +52,12 @@ final class TestVmCheck implements ReadinessCheck {
                 "/var/log/libvirt/qemu"));
   }
 
+  /** Other libvirt commands can wait for a start, and more VMs may be about to move. */
+  @Override
+  public Duration quietPeriod() {
+    return Duration.ofSeconds(45);
+  }
+
   private static Optional<String> definition(CheckedServer server) {
     return server.libvirtVms().stream()
         .min(Comparator.comparing(VmRecord::hypervisor))
@@ -67,7 +75,8 @@ final class TestVmCheck implements ReadinessCheck {
       if (server.query(VIRSH.activeUuids()).contains(StartTestVm.UUID)) {
         server.query(ToolQuery.text(VIRSH.destroy(StartTestVm.UUID)));
       }
-      server.query(VIRSH.testStart(definition.get()));
+      server.host().write(FILE, definition.get());
+      server.query(VIRSH.testStart(FILE));
       return Optional.empty();
     } catch (HostQueries.QueryFailed e) {
       return CheckedServer.problem(

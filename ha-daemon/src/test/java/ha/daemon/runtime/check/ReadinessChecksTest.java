@@ -155,6 +155,7 @@ final class ReadinessChecksTest {
   @CsvSource({
     "80000,40000,^$",
     "/sbin/had,HAD_FENCE_PEER_TIMEOUT=1h /sbin/had,^$",
+    "drbd100,drbd0,DRBD device",
     "protocol C,protocol A,protocol C",
     "resource-and-stonith,dont-care,fencing policy",
     "had-fence,crm-fence,fence-peer handler",
@@ -251,6 +252,10 @@ final class ReadinessChecksTest {
     assertThat(problem(check)).contains(root.resolve("key").toString());
     write("had.yaml", "node: [");
     assertThat(problem(check)).contains("had.yaml");
+    Files.createSymbolicLink(
+        Files.createDirectories(root.resolve("etc/systemd/system")).resolve("had.service"),
+        Path.of("/dev/null"));
+    assertThat(problem(check)).contains("masked");
   }
 
   @Test

@@ -9,6 +9,8 @@ import ha.storage.simulated.SimulatedHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,8 @@ final class ReadinessTaskTest {
   private boolean broken;
   private boolean slow;
   private int runs;
+  private Duration runTime = Duration.ZERO;
+  private Runnable duringRead = () -> {};
   private Optional<HostProblem> reported = Optional.empty();
 
   @BeforeEach
@@ -28,12 +32,24 @@ final class ReadinessTaskTest {
         new ReadinessCheck() {
           @Override
           public Optional<String> inputs(CheckedServer server) {
+            duringRead.run();
             return Optional.of(files);
+          }
+
+          @Override
+          public Duration quietPeriod() {
+            return Duration.ofMinutes(1);
+          }
+
+          @Override
+          public Optional<HostProblem> whileBlocked() {
+            return CheckedServer.problem("the mount hangs", "fix it");
           }
 
           @Override
           public Optional<HostProblem> run(CheckedServer server) throws IOException {
             runs++;
+            daemon.pass(runTime);
             if (slow) {
               throw new IOException("timeout");
             }
@@ -88,6 +104,44 @@ final class ReadinessTaskTest {
     assertThat(after(25)).isPresent();
     broken = false;
     assertThat(after(30)).isEmpty();
+  }
+
+  @Test
+  void changingInputsDoNotHideAProblem() {
+    change(true);
+    after(16);
+    change(true);
+    assertThat(after(5)).isPresent();
+  }
+
+  @Test
+  void aHangingMountIsReportedUntilItResponds() {
+    List<Boolean> warned = new ArrayList<>();
+    duringRead =
+        () -> {
+          duringRead = () -> {};
+          warned.add(after(30).isPresent());
+          warned.add(after(60).isPresent());
+        };
+    assertThat(after(20)).isEmpty();
+    assertThat(warned).containsExactly(false, true);
+  }
+
+  @Test
+  void aSlowFailureAfterAChangeNeedsNoSecondRun() {
+    runTime = Duration.ofSeconds(40);
+    change(true);
+    assertThat(after(15)).map(HostProblem::text).contains("error in run 2");
+  }
+
+  @Test
+  void aCheckWaitsForItsQuietPeriodAfterAFailover() {
+    daemon.tasks.publish(
+        VirtualTasks.leader(ReadinessChecksTest.DEFINITIONS, ClusterRecord.EMPTY, true, true));
+    daemon.publish(ReadinessChecksTest.DEFINITIONS, ClusterRecord.EMPTY);
+    change(true);
+    assertThat(after(55)).isEmpty();
+    assertThat(after(30)).isPresent();
   }
 
   @Test
