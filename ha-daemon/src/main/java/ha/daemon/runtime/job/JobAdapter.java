@@ -58,7 +58,6 @@ import ha.vm.usage.UsageQueries;
 import ha.vm.usage.UsageWatch;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,10 +149,7 @@ public final class JobAdapter
   private RehearsalKeeper keepRehearsals(DaemonTasks tasks) {
     var agent =
         new RehearsalAgent(
-            self,
-            AgentAdapter.settings(config),
-            tasks::latest,
-            () -> logins().prepare(Duration.ofMinutes(1)));
+            self, AgentAdapter.settings(config), tasks::latest, () -> logins().prepare());
     String file = config.stateDirectory().toAbsolutePath().resolve("rehearsal.json").toString();
     var keeper =
         new RehearsalKeeper(
