@@ -20,6 +20,11 @@ interface ReadinessCheck {
     return Duration.ZERO;
   }
 
+  /** True if a run should wait, unless the inputs have changed or the last run has failed. */
+  default boolean postponesRoutineRun(CheckedServer server) {
+    return false;
+  }
+
   /** The problem to report while {@link #inputs} blocks, as it does on a hanging mount. */
   default Optional<HostProblem> whileBlocked() {
     return Optional.empty();

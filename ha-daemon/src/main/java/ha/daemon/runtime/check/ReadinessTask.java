@@ -121,6 +121,10 @@ final class ReadinessTask {
     } else if (current.isPresent() && tasks.now().before(expiry)) {
       return;
     }
+    if (!changed && failures == 0 && check.postponesRoutineRun(server)) {
+      expiry = start;
+      return;
+    }
     try {
       Optional<HostProblem> found = check.run(server);
       failures = found.isPresent() ? failures + 1 : 0;

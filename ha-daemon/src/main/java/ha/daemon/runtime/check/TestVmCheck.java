@@ -5,6 +5,7 @@ import ha.core.controller.state.HostProblem;
 import ha.host.ToolQuery;
 import ha.host.domain.StartTestVm;
 import ha.host.libvirt.LibvirtDriver;
+import ha.model.system.OptionalFiles;
 import ha.model.vm.VmRecord;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,6 +57,15 @@ final class TestVmCheck implements ReadinessCheck {
   @Override
   public Duration quietPeriod() {
     return Duration.ofSeconds(45);
+  }
+
+  /** On an overloaded host, the start would make the monitors of the real VMs time out. */
+  @Override
+  public boolean postponesRoutineRun(CheckedServer server) {
+    return OptionalFiles.text(server.at("/proc/loadavg"))
+            .map(line -> Double.parseDouble(line.split(" ", 2)[0]))
+            .orElse(0.0)
+        > Runtime.getRuntime().availableProcessors();
   }
 
   private static Optional<String> definition(CheckedServer server) {

@@ -21,6 +21,7 @@ final class ReadinessTaskTest {
   private boolean needed = true;
   private boolean broken;
   private boolean slow;
+  private boolean overloaded;
   private int runs;
   private Duration runTime = Duration.ZERO;
   private Runnable duringRead = () -> {};
@@ -39,6 +40,11 @@ final class ReadinessTaskTest {
           @Override
           public Duration quietPeriod() {
             return Duration.ofMinutes(1);
+          }
+
+          @Override
+          public boolean postponesRoutineRun(CheckedServer server) {
+            return overloaded;
           }
 
           @Override
@@ -142,6 +148,15 @@ final class ReadinessTaskTest {
     change(true);
     assertThat(after(55)).isEmpty();
     assertThat(after(30)).isPresent();
+  }
+
+  @Test
+  void anOverloadedHostIsCheckedOnlyAfterAChange() {
+    overloaded = true;
+    after(4000);
+    assertThat(runs).isEqualTo(1);
+    change(true);
+    assertThat(after(25)).isPresent();
   }
 
   @Test
