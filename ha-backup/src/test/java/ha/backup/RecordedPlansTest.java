@@ -145,10 +145,7 @@ final class RecordedPlansTest {
               new VolumeRequest.PatchServers(
                   List.of(TestLeader.ALICE, BOB), PatchDetail.PatchMode.UPDATE));
       case DRILL -> upgraded(drill());
-      case REHEARSAL -> {
-        leader.rehearsals = true;
-        yield new VolumeRequest.Rehearse();
-      }
+      case REHEARSAL -> rehearsal();
       case RENAME_VM -> {
         cluster.stop(WEB);
         yield upgraded(new VolumeRequest.RenameVm(WEB, NEW));
@@ -183,10 +180,7 @@ final class RecordedPlansTest {
       case REMOVE_SNAPSHOT -> new VolumeRequest.RemoveSnapshot(WEB, snapshot());
       case BACK_UP -> new VolumeRequest.RunBackup(BackupSubject.SubjectKind.VM, "web", false);
       case PRUNE_BACKUPS -> new VolumeRequest.PruneBackups(Optional.empty(), false);
-      case REPAIR_BACKUPS -> {
-        leader.newestFormat = true;
-        yield new VolumeRequest.RepairBackups();
-      }
+      case REPAIR_BACKUPS -> upgraded(new VolumeRequest.RepairBackups());
       case RESTORE ->
           new VolumeRequest.RestoreInPlace(
               WEB, ID, cluster.backUp(WEB), cluster.volume(WEB).id(), false);
@@ -199,6 +193,11 @@ final class RecordedPlansTest {
       case SYNC_IMAGE -> new VolumeRequest.SyncImage(image(), BOB, false);
       case REMOVE_IMAGE -> new VolumeRequest.RemoveImage(image());
     };
+  }
+
+  private VolumeRequest rehearsal() {
+    leader.rehearsals = true;
+    return new VolumeRequest.Rehearse();
   }
 
   private static VolumeRequest drill() {

@@ -294,6 +294,9 @@ public final class Daemon implements AutoCloseable {
       exitAfterBug(e);
     } finally {
       close();
+      if (exitCode == OK) {
+        jobs.stopRehearsal();
+      }
       hostShutdown.complete(active);
       flushLog.run();
       ended.countDown();

@@ -14,10 +14,10 @@ import java.time.Duration;
  * This node's replica of a rehearsal's volume. Its logical volume always keeps the tag "unused".
  */
 public final class RehearsalReplica {
-  /** The longest run of the handler, including its last request. */
-  public static final Duration MAX_PROMOTION = Duration.ofMinutes(1);
+  /** The kernel runs a failing handler four times, and each last request can take 25 s more. */
+  public static final Duration MAX_PROMOTION = Duration.ofSeconds(150);
 
-  private static final String HANDLER_TIMEOUT = "HAD_FENCE_PEER_TIMEOUT=20s ";
+  private static final String HANDLER_TIMEOUT = "HAD_FENCE_PEER_TIMEOUT=10s ";
   private static final Duration BOOT = Duration.ofMinutes(3);
 
   private final StorageTools tools;

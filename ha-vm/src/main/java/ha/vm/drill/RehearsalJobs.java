@@ -134,7 +134,11 @@ public record RehearsalJobs(JobDraft draft, JobContext context, Preflight prefli
         context.at(),
         withoutHandler.isPresent() ? RehearsalOutcome.START_FAILED : RehearsalOutcome.FAILED,
         withoutHandler,
-        error.message() + "; " + Fix.text(error.fixes()));
+        error.message()
+            + "; "
+            + (withoutHandler.isPresent()
+                ? "make that file executable, or reinstall the package ha"
+                : Fix.text(error.fixes())));
   }
 
   private JobPlan plan() throws Refusal {

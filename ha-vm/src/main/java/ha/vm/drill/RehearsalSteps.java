@@ -1,8 +1,10 @@
 package ha.vm.drill;
 
 import ha.agents.Operation;
+import ha.agents.command.MonoClock;
 import ha.jobs.NodeHandlers;
 import ha.jobs.NodeStep;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
@@ -12,6 +14,7 @@ import ha.storage.host.RehearsalReplica;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
 import java.io.IOException;
+import java.time.Duration;
 
 /** One node's work on the test VM and its volume. {@link RehearsalKeeper} runs it. */
 public final class RehearsalSteps {
@@ -28,7 +31,10 @@ public final class RehearsalSteps {
           .on(JobAction.REHEARSAL_CLEAN_UP, run -> keeper(run).cleanUp());
 
   /** Exists while the kernel may be waiting for the handler, which outlives a crashed daemon. */
-  static final String PROMOTING = "/run/had/rehearsal-promoting";
+  private static final String PROMOTING = "/run/had/rehearsal-promoting";
+
+  /** After this time, drbdadm exits without waiting for the kernel. */
+  private static final Duration DRBDADM_TIMEOUT = Duration.ofMinutes(2);
 
   /** The operations of the test VM's agent. */
   @FunctionalInterface
@@ -68,10 +74,13 @@ public final class RehearsalSteps {
     awaitEarlierPromotion();
     StorageTools.runToCompletion(() -> {
       host.write(PROMOTING, "");
+      MonoTime timeout = MonoClock.SYSTEM.now().plus(DRBDADM_TIMEOUT);
       try {
         replica.promoteAlone();
       } finally {
-        host.delete(PROMOTING);
+        if (MonoClock.SYSTEM.now().before(timeout)) {
+          host.delete(PROMOTING);
+        }
       }
     });
   }

@@ -252,6 +252,10 @@ public final class JobAdapter
     runner.stop();
     threads.interruptAll();
     snapshots.stop();
+  }
+
+  /** Takes seconds, which a daemon that must restart within its grace period does not have. */
+  public void stopRehearsal() {
     rehearsals.close();
   }
 }
