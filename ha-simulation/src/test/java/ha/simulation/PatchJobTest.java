@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -105,11 +106,12 @@ final class PatchJobTest {
   }
 
   private Job ended() {
-    cluster.await(
-        "the end of all jobs",
+    BooleanSupplier idle =
         () ->
             cluster.health.leader().isPresent()
-                && cluster.record().activeJobs().findAny().isEmpty());
+                && cluster.record().activeJobs().findAny().isEmpty();
+    cluster.await("the second server", () -> rebooted.size() == 2 || idle.getAsBoolean());
+    cluster.await("the end of all jobs", idle);
     return cluster.record().jobs().stream()
         .filter(job -> job.plan().kind() == JobPlan.JobKind.PATCH)
         .findFirst()

@@ -22,6 +22,7 @@ import ha.model.job.RehearsalResult.RehearsalOutcome;
 import ha.model.job.Rehearsals;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
+import ha.model.outage.Outage;
 import ha.simulation.cluster.VolumeWorkload;
 import ha.simulation.world.Machine;
 import ha.simulation.world.World;
@@ -48,13 +49,20 @@ final class RehearsalFaultsTest {
     LEADER_CRASH
   }
 
-  private final TwoServers servers =
-      new TwoServers(AddedDevice.NONE, "", List.of(VolumeWorkload.VM), 1, Variant.SOUND, false);
-  private final World world = servers.world;
-  private final ServiceCheck health = new ServiceCheck(world);
+  private TwoServers servers;
+  private World world;
+  private ServiceCheck health;
   private int reached = -1;
 
   RehearsalFaultsTest() {
+    boot();
+  }
+
+  private void boot() {
+    servers =
+        new TwoServers(AddedDevice.NONE, "", List.of(VolumeWorkload.VM), 1, Variant.SOUND, false);
+    world = servers.world;
+    health = new ServiceCheck(world);
     world.storage().refuseScheduledJobs();
     world.storage().onBegin((job, _) -> reached = job.position());
   }
@@ -68,6 +76,11 @@ final class RehearsalFaultsTest {
   @EnumSource
   void noFaultCausesAFence(RehearsalFault fault) {
     for (int position = 0; position < STEPS; position++) {
+      if (fault == RehearsalFault.LEADER_CRASH && position > 0) {
+        // Repeated crashes get a server fenced, with or without a rehearsal.
+        close();
+        boot();
+      }
       JobStep step = runUntil(position);
       switch (fault) {
         case CUT_CABLE -> cutCable(step);
@@ -76,7 +89,10 @@ final class RehearsalFaultsTest {
       }
       await(() -> health.whyNotWell().isEmpty());
       assertThat(record().fences()).isEmpty();
-      assertThat(record().outages().ended()).isEmpty();
+      // The owner's volume uses the same cable, and pauses until its own handler has an answer.
+      assertThat(record().outages().ended())
+          .allMatch(outage ->
+              fault == RehearsalFault.CUT_CABLE && outage.cause() == Outage.Cause.WRITES_FROZEN);
       assertThat(servers.stopped).isFalse();
     }
     assertThat(askAsHandler(world.machine(0)).succeeded()).as("a leftover").isFalse();
