@@ -28,10 +28,13 @@ import ha.core.api.verdict.MoveForecast;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.PlanSummaries;
 import ha.core.controller.state.FenceCheckResult;
+import ha.core.controller.state.HostProblem;
 import ha.jobs.MovePlanner;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.job.RehearsalResult;
+import ha.model.job.Rehearsals;
 import ha.model.json.Json;
 import ha.model.ledger.NetworkProbeReport;
 import ha.model.ledger.ToolEvidence;
@@ -235,6 +238,39 @@ final class VmVerdictTest {
     scene.reconfigure("only-on: bob", "target-role: stopped");
     assertAnswer(MAIL, FAILOVER, "NOT_VERIFIED vm-stopped");
     assertThat(headline().verdict()).isEqualTo(Survival.READY);
+  }
+
+  private void rehearsed(RehearsalResult.RehearsalOutcome outcome) {
+    Rehearsals.entries(
+            scene.view().definitions().orElseThrow(),
+            new RehearsalResult(scene.cluster.wall(), outcome, Optional.of(BOB), "denied"))
+        .forEach(scene::commit);
+  }
+
+  @Test
+  void aFailedRehearsalIsANoUntilOnePasses() {
+    rehearsed(RehearsalResult.RehearsalOutcome.START_FAILED);
+    rehearsed(RehearsalResult.RehearsalOutcome.SKIPPED);
+    assertAnswer(WEB, FAILOVER, "NO rehearsal-failed");
+    assertAnswer(MAIL, FAILOVER, "NOT_VERIFIED rehearsal-failed");
+    assertThat(headline().summary())
+        .startsWith("failover is at risk: if alice fails, web would stay down");
+    assertThatThrownBy(() -> moves().requireSpare(ALICE)).hasMessageContaining("denied");
+    rehearsed(RehearsalResult.RehearsalOutcome.MIGRATION_FAILED);
+    assertAnswer(WEB, MIGRATION, "NO rehearsal-failed");
+    assertAnswer(WEB, FAILOVER, "NOT_VERIFIED rehearsal-failed");
+    rehearsed(RehearsalResult.RehearsalOutcome.PASSED);
+    assertThat(headline().verdict()).isEqualTo(Survival.READY);
+  }
+
+  @Test
+  void aFullDiskOnTheSpareServerIsNotReady() {
+    scene.attribute(
+        BOB,
+        HostProblem.Kind.FREE_SPACE.attribute(),
+        new HostProblem("/run is full", "", "free some space").write());
+    assertAnswer(WEB, FAILOVER, "NOT_VERIFIED system-directory-unwritable");
+    assertAnswer(MAIL, FAILOVER, "YES");
   }
 
   @Test

@@ -211,14 +211,16 @@ public record DrillJobs(JobDraft draft) {
       throw LeaderStep.failure(
           Phrases.list(others) + " has started meanwhile, so no server may be powered off");
     }
-    return waits.isReady(() -> {
-      waits.requireArrived(target(waits));
-      if (dangerous) {
-        waits.context().moves().requireSpare(waits.server());
-      } else {
-        waits.context().moves().checked(Map.of(drill.vm(), drill.peerOf(waits.server())));
-      }
-    });
+    // The expected result of a test follows from the verdict.
+    return !(dangerous && waits.awaitsChecks())
+        && waits.isReady(() -> {
+          waits.requireArrived(target(waits));
+          if (dangerous) {
+            waits.context().moves().requireSpare(waits.server());
+          } else {
+            waits.context().moves().checked(Map.of(drill.vm(), drill.peerOf(waits.server())));
+          }
+        });
   }
 
   private static Map<ResourceId, NodeName> target(ServerWaits waits) {

@@ -92,6 +92,11 @@ public record ServerWaits(JobContext context, Job job) {
     }
   }
 
+  /** True while the verdict lacks evidence, but not for so long that the step would fail. */
+  public boolean awaitsChecks() {
+    return !hasWaited(SETTLING.dividedBy(2)) && context.moves().hasPendingChecks();
+  }
+
   /** Without one of the servers, a migration or another job may never end. */
   private boolean mustWait() throws Refusal {
     requireNoFailedMigration();

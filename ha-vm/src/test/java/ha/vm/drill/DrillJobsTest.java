@@ -119,6 +119,16 @@ final class DrillJobsTest {
   }
 
   @Test
+  void aPendingCheckOnlyDelaysAPowerOff() throws Refusal {
+    startWithOnlyTheTestVm();
+    runUntilCheckBefore(JobAction.DRILL_FENCE);
+    servers.checking = true;
+    assertThat(servers.run()).isEmpty();
+    servers.passAnHour();
+    assertThat(servers.run(JobAction.DRILL_FENCE)).containsExactly(JobAction.DRILL_READY);
+  }
+
+  @Test
   void noServerIsFencedWhileTheClusterIsStartingResources() throws Refusal {
     startWithOnlyTheTestVm();
     runUntilCheckBefore(JobAction.DRILL_FENCE);

@@ -3,6 +3,8 @@ package ha.core.api.verdict;
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
 import ha.api.StatusProblem;
+import ha.api.VerdictQuestion;
+import ha.api.VerdictReason;
 import ha.backup.BackupProblems;
 import ha.core.api.status.DrbdadmFails;
 import ha.core.api.view.ApiView;
@@ -81,19 +83,21 @@ record JudgedVm(
         || (status.resource(other).isPresent() && dependencies.dependsOn(name(), other));
   }
 
-  void addProblems(
-      AnswerBuilder answer, List<ProblemEffects.ProblemEffect> effects, List<NodeName> targets) {
-    for (ProblemEffects.ProblemEffect effect : effects) {
-      if (effect.question() == answer.question()) {
-        status.problems().stream()
-            .filter(problem -> problem.code().equals(Optional.of(effect.code())))
-            .filter(
-                problem -> problem.node().stream().allMatch(on -> isOn(effect.side(), on, targets)))
-            .filter(this::isAffectedBy)
-            .map(ProblemEffects::reason)
-            .forEach(answer::fault);
-      }
-    }
+  /** The problems among {@code effects} that affect this answer. */
+  List<VerdictReason> problems(
+      VerdictQuestion question,
+      List<ProblemEffects.ProblemEffect> effects,
+      List<NodeName> targets) {
+    return effects.stream()
+        .filter(effect -> effect.question() == question)
+        .flatMap(effect ->
+            status.problems().stream()
+                .filter(problem -> problem.code().equals(Optional.of(effect.code())))
+                .filter(problem ->
+                    problem.node().stream().allMatch(on -> isOn(effect.side(), on, targets))))
+        .filter(this::isAffectedBy)
+        .map(ProblemEffects::reason)
+        .toList();
   }
 
   private boolean isOn(ProblemEffects.AffectedSide side, NodeName server, List<NodeName> targets) {

@@ -1,8 +1,10 @@
 package ha.core.api.verdict;
 
 import ha.api.FenceChecks;
+import ha.api.NodeAttributes;
 import ha.api.NodeStatus;
 import ha.api.ResourceStatus;
+import ha.api.StatusProblem;
 import ha.api.VerdictAnswer;
 import ha.api.VerdictCode;
 import ha.api.VerdictQuestion;
@@ -12,12 +14,17 @@ import ha.core.api.whatif.PredictedMove;
 import ha.core.evacuation.MigrationCheck;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.DeviceTrait;
+import ha.model.job.RehearsalResult;
+import ha.model.job.Rehearsals;
 import ha.model.ledger.ToolEvidence;
 import ha.model.message.Fix;
 import ha.model.snapshot.GuestDigest;
 import ha.model.vm.HostReport;
 import ha.model.vm.VmOperation;
+import ha.vm.drill.RehearsalFailed;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,8 +75,30 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
       networks.lostPackets().forEach(answer::fault);
     }
     deadLink(vm, target).ifPresent(answer::fault);
-    vm.addProblems(answer, ProblemEffects.FAULTS, List.of(target));
-    return answer.build().reasons();
+    vm.problems(answer.question(), ProblemEffects.FAULTS, List.of(target)).forEach(answer::fault);
+    addRehearsal(answer, vm, target);
+    return answer.hasFault() ? answer.build().reasons() : List.of();
+  }
+
+  /** A rehearsal ends at its first failure, so the other moves are not verified. */
+  private static void addRehearsal(AnswerBuilder answer, JudgedVm vm, NodeName target) {
+    for (StatusProblem problem : vm.status().problems()) {
+      if (problem.is(RehearsalFailed.class)) {
+        RehearsalResult result =
+            Rehearsals.completed(vm.definitions(), vm.view().record()).orElseThrow();
+        boolean sameMove =
+            switch (result.outcome()) {
+              case START_FAILED -> true;
+              case MIGRATION_FAILED -> answer.question() == VerdictQuestion.MIGRATION;
+              case FAILED, PASSED, SKIPPED -> false;
+            };
+        if (sameMove && result.server().equals(Optional.of(target))) {
+          answer.fault(ProblemEffects.reason(problem));
+        } else {
+          answer.doubt(ProblemEffects.reason(problem));
+        }
+      }
+    }
   }
 
   private static Optional<VerdictReason> deadLink(JudgedVm vm, NodeName target) {
@@ -104,7 +133,7 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
   }
 
   private void addPrediction(AnswerBuilder answer, Optional<PredictedMove> move) {
-    vm.addProblems(answer, ProblemEffects.FAULTS, vm.targets(move));
+    vm.problems(answer.question(), ProblemEffects.FAULTS, vm.targets(move)).forEach(answer::fault);
     if (vm.view()
         .record()
         .operation(vm.name())
@@ -115,7 +144,8 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
     }
     move.flatMap(PredictedMove::obstacle)
         .ifPresent(obstacle -> {
-          vm.addProblems(answer, ProblemEffects.CAUSES, vm.targets(move));
+          vm.problems(answer.question(), ProblemEffects.CAUSES, vm.targets(move))
+              .forEach(answer::fault);
           if (!answer.hasFault() || obstacle.code().equals(VerdictCode.FAILOVER_EXCLUDED.code())) {
             answer.fault(obstacle);
           }
@@ -132,6 +162,8 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
   private void addTarget(AnswerBuilder answer, NodeName target) {
     NetworkAnswer networks = new NetworkAnswer(vm, List.of(target));
     networks.missingOnTargets().filter(_ -> !answer.hasFault()).forEach(answer::fault);
+    addRehearsal(answer, vm, target);
+    vm.problems(answer.question(), ProblemEffects.DOUBTS, List.of(target)).forEach(answer::doubt);
     // A lost packet does not show which end is faulty.
     networks.lostPackets().forEach(answer::doubt);
     if (HostReport.needsHostDevice(vm.name(), vm.view().record().attributes().values())) {
@@ -168,6 +200,17 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
             node, node + " has not checked " + subject + " recently", WAIT));
   }
 
+  /** The last check of a watchdog can be an hour old. */
+  private boolean works(FenceChecks.Check check, NodeName node) {
+    return check.state() == NodeStatus.CheckState.OK
+        && (!DeviceTrait.WATCHDOG.appliesTo(check.agent())
+            || vm.view()
+                .record()
+                .attributes()
+                .getOrDefault(node, Collections.emptySortedMap())
+                .containsKey(NodeAttributes.WATCHDOG_TIMEOUT));
+  }
+
   /** One other server must have reached all devices of one level. */
   private void addFencing(AnswerBuilder answer, NodeName source) {
     List<FenceChecks.Check> checks =
@@ -181,8 +224,7 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
                     Collectors.toList()))
             .values()
             .stream()
-            .filter(level ->
-                level.stream().allMatch(check -> check.state() == NodeStatus.CheckState.OK))
+            .filter(level -> level.stream().allMatch(check -> works(check, source)))
             .flatMap(level ->
                 level.stream()
                     .flatMap(check -> check.at().stream())
@@ -198,7 +240,7 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
                 Fix.hactl("config", "edit").after("add one"))
             : VerdictCode.CHECK_PENDING.reason(
                 source,
-                "no other server has reached the fence devices of " + source,
+                "the fencing of " + source + " has not passed its check",
                 Fix.hactl("fence", "test", source)));
   }
 }

@@ -4,6 +4,7 @@ import static ha.api.VerdictQuestion.FAILOVER;
 import static ha.api.VerdictQuestion.MIGRATION;
 import static ha.api.VerdictQuestion.RESTORE;
 
+import ha.api.ReplicaProblems;
 import ha.api.StatusProblem;
 import ha.api.VerdictQuestion;
 import ha.api.VerdictReason;
@@ -13,6 +14,7 @@ import ha.core.api.status.DrbdadmFails;
 import ha.core.api.status.DuplicateHostUuid;
 import ha.core.api.status.NodeProblems;
 import ha.core.api.status.ServiceProblems;
+import ha.core.api.status.VmCheckStalled;
 import ha.model.message.Code;
 import ha.model.message.Coded;
 import ha.model.message.Fix;
@@ -64,6 +66,20 @@ final class ProblemEffects {
           onEither(FAILOVER, ManagedVolumeProblems.VolumeSingleReplica.class),
           onTarget(MIGRATION, ServiceProblems.ResourceDegraded.class),
           onEither(MIGRATION, ManagedVolumeProblems.VolumeSingleReplica.class));
+
+  /** A move may still succeed, so each of these only prevents a yes. */
+  static final List<ProblemEffect> DOUBTS =
+      List.of(
+          onTarget(FAILOVER, NodeProblems.StateDiskProblem.class),
+          onTarget(FAILOVER, VmCheckStalled.class),
+          onTarget(MIGRATION, VmCheckStalled.class),
+          onTarget(FAILOVER, NodeProblems.SystemDirectoryUnwritable.class),
+          onTarget(FAILOVER, NodeProblems.FileDescriptorsLow.class),
+          onTarget(FAILOVER, NodeProblems.VolumeFilesNotRestored.class),
+          onTarget(FAILOVER, NodeProblems.OtherHostProblem.class),
+          onTarget(FAILOVER, ReplicaProblems.DiskNotResponding.class),
+          onEither(MIGRATION, NodeProblems.SystemDirectoryUnwritable.class),
+          onSource(MIGRATION, NodeProblems.PeerPortBlocked.class));
 
   private ProblemEffects() {}
 

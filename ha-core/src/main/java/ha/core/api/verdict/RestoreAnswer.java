@@ -26,7 +26,7 @@ record RestoreAnswer(JudgedVm vm) {
               Fix.hactl("vm", "convert", "VM"),
               Fix.advice("back it up in another way")));
     } else {
-      vm.addProblems(answer, ProblemEffects.FAULTS, vm.spares());
+      vm.problems(answer.question(), ProblemEffects.FAULTS, vm.spares()).forEach(answer::fault);
     }
     for (BackupHealth backup : backups) {
       var missing =
