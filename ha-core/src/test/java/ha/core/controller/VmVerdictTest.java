@@ -249,6 +249,8 @@ final class VmVerdictTest {
 
   @Test
   void aFailedRehearsalIsANoUntilOnePasses() {
+    // Only a cluster with typed VMs rehearses.
+    scene.reconfigure("resources:", "vms: {db: {disks: {root: {size: 1G}}}}\nresources:");
     rehearsed(RehearsalResult.RehearsalOutcome.START_FAILED);
     rehearsed(RehearsalResult.RehearsalOutcome.SKIPPED);
     assertAnswer(WEB, FAILOVER, "NO rehearsal-failed");
