@@ -159,7 +159,7 @@ class Trial:
                 self.run.say("alice loses its power")
                 self.lab.alice.lose_power()
                 try:
-                    self.result.noticed = self.measure("the failover", lambda: writes("web", "bob"), PATIENCE)
+                    self.result.noticed = self.measure("the failover", partial(writes, "web", "bob"), PATIENCE)
                 finally:
                     recover(self.run, is_ready=self.is_healthy)
         self.result.outcome = "migrated and failed over" + "".join(f", despite {each.name}" for each in tolerated)

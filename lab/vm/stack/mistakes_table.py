@@ -5,11 +5,12 @@ from dataclasses import dataclass
 from stack.backup_faults import REPOSITORY
 
 REHEARSAL_FAILED = "rehearsal-failed"
-SAVED = "/root/saved.tar"
+SAVED = "saved.tar"
 RESTORE = f"tar -xPf {SAVED}"
 HANDLER = "/usr/share/ha/drbd/had-fence-peer"
 DRBD_FILE = "/etc/drbd.d/web-disk.res"
 GUEST_PORT = "$(virsh domiflist mail | grep -o 'vnet[0-9]*')"
+GUEST_IS_ATTACHED = "ls /sys/class/net/br0/brif/vnet*"
 NO_START = ("test-vm-failed", "failover-node-unsuitable")
 # The kernel of the stock hosts lacks the IP tables of nftables.
 IPTABLES = "iptables-legacy"
@@ -94,8 +95,8 @@ MISTAKES = (
     Mistake("names/stale-hosts-entry", HOSTS_ENTRY),
     Mistake(
         "networks/guest-port-detached",
-        Change(f"ip link set {GUEST_PORT} nomaster", f"ip link set {GUEST_PORT} master br0"),
-        repaired="ls /sys/class/net/br0/brif/vnet*",
+        Change(f"brctl delif br0 {GUEST_PORT}", f"{GUEST_IS_ATTACHED} || brctl addif br0 {GUEST_PORT}"),
+        repaired=GUEST_IS_ATTACHED,
     ),
     Mistake("networks/address-removed", Change(f"ip addr del {ADDRESS}", f"ip addr add {ADDRESS}"), ("link-down",)),
     Mistake(

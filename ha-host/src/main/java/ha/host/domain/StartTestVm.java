@@ -16,7 +16,7 @@ public final class StartTestVm {
   private StartTestVm() {}
 
   /** The definition, with the hypervisor, machine type and CPU model of {@code model}. */
-  public static String like(VmRecord model) {
+  public static String like(VmRecord model, boolean confined) {
     return """
     <domain type='%s'>
       <name>%s</name><uuid>%s</uuid><memory unit='MiB'>16</memory>
@@ -28,6 +28,7 @@ public final class StartTestVm {
         <graphics type='vnc'><listen type='socket'/></graphics>
         <video><model type='vga'/></video>
       </devices>
+      %s
     </domain>
     """
         .formatted(
@@ -35,6 +36,7 @@ public final class StartTestVm {
             NAME,
             UUID,
             model.machineType(),
-            CpuModels.element(model.spec().cpuModel().orElse(model.platform().cpuModel())));
+            CpuModels.element(model.spec().cpuModel().orElse(model.platform().cpuModel())),
+            confined ? "" : "<seclabel type='none'/>");
   }
 }

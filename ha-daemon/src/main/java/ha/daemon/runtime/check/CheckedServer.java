@@ -38,8 +38,9 @@ record CheckedServer(NodeName self, StorageHost host, Path root, CoreSnapshot st
           "/usr/lib/sysimage/rpm/rpmdb.sqlite");
 
   static Optional<HostProblem> problem(String text, String remedy) {
+    String line = text.replace("\n", "; ");
     return Optional.of(
-        new HostProblem(text.substring(0, Math.min(text.length(), MAX_LENGTH)), "", remedy));
+        new HostProblem(line.substring(0, Math.min(line.length(), MAX_LENGTH)), "", remedy));
   }
 
   Path at(String path) {
@@ -78,7 +79,11 @@ record CheckedServer(NodeName self, StorageHost host, Path root, CoreSnapshot st
    * part of a path can be a glob.
    */
   String fingerprint(String... names) {
-    return Stream.concat(PACKAGE_DATABASES.stream(), Stream.of(names))
+    return fingerprintOfFiles(PACKAGE_DATABASES.toArray(String[]::new)) + fingerprintOfFiles(names);
+  }
+
+  String fingerprintOfFiles(String... names) {
+    return Stream.of(names)
         .flatMap(this::expand)
         .sorted()
         .map(file -> file + metadata(file))

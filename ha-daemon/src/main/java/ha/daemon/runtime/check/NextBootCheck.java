@@ -61,8 +61,7 @@ record NextBootCheck(NodeConfig running) implements ReadinessCheck {
           ? Optional.empty()
           : CheckedServer.problem(text + running.file() + " names the node " + next.node(), remedy);
     } catch (NodeConfigReader.InvalidNodeConfig | LinksException e) {
-      return CheckedServer.problem(
-          text + String.valueOf(e.getMessage()).lines().findFirst().orElse(""), remedy);
+      return CheckedServer.problem(text + e.getMessage(), remedy);
     }
   }
 
@@ -107,7 +106,7 @@ record NextBootCheck(NodeConfig running) implements ReadinessCheck {
 
   private static Optional<String> obstacle(CheckedServer server, String step) {
     String[] words = step.split(" ", 3);
-    if (step.startsWith("insmod /") && Files.notExists(server.at(words[1]))) {
+    if (words[0].equals("insmod") && Files.notExists(server.at(words[1]))) {
       return Optional.of(words[1] + " does not exist");
     }
     return step.matches("install (\\S*/)?(true|false)\\b.*")

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Starts a {@link StartTestVm}. Unlike a dry run, this uses QEMU, its ROMs and user, libvirt's
@@ -19,15 +20,20 @@ import java.util.Optional;
 final class TestVmCheck implements ReadinessCheck {
   private static final LibvirtDriver VIRSH = LibvirtDriver.SYSTEM;
   private static final String FILE = "/run/had/checks/" + StartTestVm.NAME + ".xml";
+  private static final Pattern REQUIRES_CONFINEMENT =
+      Pattern.compile("(?m)^\\s*security_require_confined\\s*=\\s*1");
+
+  private Optional<String> acceptedPolicy = Optional.empty();
 
   @Override
   public Optional<String> inputs(CheckedServer server) {
+    acceptedPolicy = acceptedPolicy.or(() -> Optional.of(policy(server)));
     return Optional.of(
-        definition(server)
+        definition(server, false)
+            + policy(server)
             + server.fingerprint(
                 LibvirtDriver.PROGRAM,
                 "qemu-system-x86_64",
-                "apparmor_parser",
                 "/usr/libexec/qemu-kvm",
                 "/usr/lib/libvirt/*",
                 "/usr/share/seabios/*",
@@ -39,10 +45,6 @@ final class TestVmCheck implements ReadinessCheck {
                 "/etc/libvirt/*",
                 "/etc/libvirt/hooks/*",
                 "/etc/libvirt/hooks/qemu.d/*",
-                "/etc/apparmor.d/abstractions/libvirt-qemu",
-                "/etc/apparmor.d/abstractions/libvirt-qemu.d/*",
-                "/etc/apparmor.d/local/abstractions/*",
-                "/etc/apparmor.d/libvirt/TEMPLATE.qemu",
                 "/etc/systemd/system/*{virt,machine}*",
                 "/run/systemd/units/*{libvirtd,virtqemud,virtlogd}*",
                 "/run/libvirt/*-sock",
@@ -68,15 +70,32 @@ final class TestVmCheck implements ReadinessCheck {
         > Runtime.getRuntime().availableProcessors();
   }
 
-  private static Optional<String> definition(CheckedServer server) {
+  private static String policy(CheckedServer server) {
+    return server.fingerprintOfFiles(
+        "apparmor_parser",
+        "/etc/apparmor.d/abstractions/libvirt-qemu",
+        "/etc/apparmor.d/abstractions/libvirt-qemu.d/*",
+        "/etc/apparmor.d/local/abstractions/*",
+        "/etc/apparmor.d/libvirt/TEMPLATE.qemu");
+  }
+
+  private static Optional<String> definition(CheckedServer server, boolean confined) {
     return server.libvirtVms().stream()
         .min(Comparator.comparing(VmRecord::hypervisor))
-        .map(StartTestVm::like);
+        .map(vm -> StartTestVm.like(vm, confined));
   }
 
   @Override
   public Optional<HostProblem> run(CheckedServer server) throws IOException, InterruptedException {
-    Optional<String> definition = definition(server);
+    String policy = policy(server);
+    // libvirt answers no monitor while it compiles AppArmor profiles, so only a new policy is
+    // tested.
+    boolean confined =
+        !acceptedPolicy.orElse(policy).equals(policy)
+            || REQUIRES_CONFINEMENT
+                .matcher(server.host().read("/etc/libvirt/qemu.conf").orElse(""))
+                .find();
+    Optional<String> definition = definition(server, confined);
     if (definition.isEmpty()) {
       return Optional.empty();
     }
@@ -87,6 +106,7 @@ final class TestVmCheck implements ReadinessCheck {
       }
       server.host().write(FILE, definition.get());
       server.query(VIRSH.testStart(FILE));
+      acceptedPolicy = Optional.of(policy);
       return Optional.empty();
     } catch (HostQueries.QueryFailed e) {
       return CheckedServer.problem(

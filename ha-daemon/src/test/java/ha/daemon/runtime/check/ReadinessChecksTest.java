@@ -145,6 +145,19 @@ final class ReadinessChecksTest {
   }
 
   @Test
+  void onlyANewPolicyConfinesTheTestVm() throws Exception {
+    addVm("kvm");
+    host.install(_ -> "", "virsh");
+    var check = new TestVmCheck();
+    String file = "/run/had/checks/ha-start-test.xml";
+    problem(check);
+    assertThat(host.read(file).orElseThrow()).contains("<seclabel type='none'/>");
+    write("etc/apparmor.d/abstractions/libvirt-qemu", "");
+    problem(check);
+    assertThat(host.read(file).orElseThrow()).doesNotContain("seclabel");
+  }
+
+  @Test
   void xenGetsNoTestVm() throws Exception {
     addVm("xen");
     assertThat(problem(new TestVmCheck())).isEmpty();
@@ -157,7 +170,7 @@ final class ReadinessChecksTest {
     "/sbin/had,HAD_FENCE_PEER_TIMEOUT=1h /sbin/had,^$",
     "drbd100,drbd0,DRBD device",
     "protocol C,protocol A,protocol C",
-    "resource-and-stonith,dont-care,fencing policy",
+    "fencing resource,# fencing resource,fencing policy",
     "had-fence,crm-fence,fence-peer handler",
     "/sbin/had,/opt/had,/opt/had-fence-peer is missing"
   })
