@@ -27,7 +27,6 @@ import ha.model.Role;
 import ha.model.Score;
 import ha.model.Term;
 import ha.model.ledger.ClusterRecord.OverrideFact;
-import ha.model.ledger.OperatorOverride;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
@@ -256,7 +255,7 @@ final class Samples {
             Optional.of(ALICE),
             List.of(member(ALICE, 1), member(BOB, 2), carolInStandby()),
             List.of(vmOnItsWay(), batch),
-            orders(),
+            SampleOverrides.all(),
             List.of(
                 SampleProblems.withoutCode(
                     Severity.WARNING,
@@ -334,20 +333,6 @@ final class Samples {
         List.of(),
         List.of(),
         Optional.empty());
-  }
-
-  private static List<OverrideFact> orders() {
-    return List.of(
-        new OverrideFact(
-            new OperatorOverride.ClusterMaintenance(Optional.empty()),
-            ago(Duration.ofMinutes(20)),
-            "root@alice",
-            "switch replacement"),
-        new OverrideFact(
-            new OperatorOverride.Standby(CAROL, Optional.of(NOW.plus(Duration.ofMinutes(90)))),
-            ago(Duration.ofHours(2)),
-            "eve@carol",
-            "new memory"));
   }
 
   static ClusterStatus cluster(

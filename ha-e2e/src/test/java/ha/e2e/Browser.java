@@ -323,4 +323,15 @@ final class Browser implements AutoCloseable {
   public void close() {
     driver.quit();
   }
+
+  public void appendToEditor(String text) {
+    await("the editor is open", "document.querySelector('textarea')");
+    run(
+        """
+        const area = document.querySelector("textarea");
+        area.focus();
+        area.setSelectionRange(area.value.length, area.value.length);
+        """);
+    press(text);
+  }
 }

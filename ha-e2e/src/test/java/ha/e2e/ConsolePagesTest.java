@@ -195,7 +195,7 @@ class ConsolePagesTest {
     long base = cluster.awaitWhole().revision();
     browser.go("definitions");
     browser.click("Edit");
-    append(browser, "bogus1: 2");
+    browser.appendToEditor("bogus1: 2");
     browser.go("orders");
     browser.go("definitions");
     browser.click("Check and preview");
@@ -218,7 +218,7 @@ class ConsolePagesTest {
     browser.await("the text is restored", "!document.body.innerText.includes('# edited')");
 
     browser.click("Edit");
-    append(browser, "# mine");
+    browser.appendToEditor("# mine");
     assertThat(cluster.hactl("bob", "config", "rollback", "" + (base + 1), "--yes").exitCode())
         .isZero();
     browser.awaitText("[role=alert]", "this edit cannot be applied");
@@ -322,17 +322,6 @@ class ConsolePagesTest {
       browser.awaitText("main", "server starts after address");
     }
     browser.photograph("console-dependencies");
-  }
-
-  private static void append(Browser browser, String text) {
-    browser.await("the editor is open", "document.querySelector('textarea')");
-    browser.run(
-        """
-        const area = document.querySelector("textarea");
-        area.focus();
-        area.setSelectionRange(area.value.length, area.value.length);
-        """);
-    browser.press(text);
   }
 
   @Test

@@ -33,7 +33,11 @@ public record ProtectionView(List<VmVerdict> vms, Instant now) {
 
   /** One reason with the answers that it causes. */
   private record ProtectionGap(
-      VerdictResult result, VerdictReason reason, List<VerdictQuestion> questions) {}
+      VerdictResult result, VerdictReason reason, List<VerdictQuestion> questions) {
+    Code code() {
+      return reason.code();
+    }
+  }
 
   /**
    * Lists each reason once, with its VMs.
@@ -64,7 +68,7 @@ public record ProtectionView(List<VmVerdict> vms, Instant now) {
       }
       return;
     }
-    gaps.keySet().removeIf(gap -> ignored.contains(gap.reason().code()));
+    gaps.keySet().removeIf(gap -> ignored.contains(gap.code()));
     if (wide) {
       table().onto(page.heading("Protection"), 2);
     } else if (!gaps.isEmpty()) {
