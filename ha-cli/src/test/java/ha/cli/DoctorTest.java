@@ -356,7 +356,7 @@ class DoctorTest extends CommandTest {
     protection = Optional.of(new ClusterProtection(List.of(web), List.of()));
     assertThat(doctor().out())
         .containsOnlyOnce("from the status")
-        .contains("no failover or migration for web: see above");
+        .contains("failover, migration not working for web: see above");
   }
 
   @Test

@@ -148,7 +148,7 @@ class ConsolePagesTest {
         status.set(status.value);
         """);
 
-    browser.awaitText(".protection", "No failover or migration for all 20 VMs");
+    browser.awaitText(".protection", "Failover and migration not working for all 20 VMs");
     assertThat(browser.texts(".protection").getFirst())
         .containsOnlyOnce("it stays")
         .contains("Restore: yes, checked");

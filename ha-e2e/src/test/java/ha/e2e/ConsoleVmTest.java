@@ -68,7 +68,7 @@ class ConsoleVmTest {
       browser.awaitText(".verdict", "1 of 1 VM running");
       browser.awaitText(".verdict", "Busiest VM: guest");
       assertThat(browser.barriers()).isEmpty();
-      browser.awaitText(".protection", "No alerts for guest");
+      browser.awaitText(".protection", "Alerts not working for guest");
       browser.awaitText(".protection", "[fencing-not-tested]");
       browser.photographAtBothWidths("console-vm-overview");
       browser.go("resource/guest");

@@ -143,9 +143,8 @@ public record ProtectionView(List<VmVerdict> vms, Instant now) {
             ? "all " + vms.size() + " VMs"
             : Phrases.few(affected, MAX_NAMED, ", ");
     String title =
-        gap.result() == VerdictResult.NO
-            ? "no " + Phrases.any(gap.questions().stream().map(ProtectionView::label).toList())
-            : labels(gap.questions()) + " not verified";
+        labels(gap.questions())
+            + (gap.result() == VerdictResult.NO ? " not working" : " not verified");
     page.add(
         Line.of("  ").plus(mark(gap.result())),
         Line.of(Tone.STRONG, title + " for " + names + ": ").plus(text(gap.reason())));

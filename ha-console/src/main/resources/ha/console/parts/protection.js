@@ -113,8 +113,7 @@ function gaps(vms, result, problems) {
   });
   return groups(entries, ({ reason, questions }) => [reason, questions]).map((same) => {
     const { reason, questions } = same[0];
-    const title =
-      result === "NO" ? `no ${questions.join(" or ")}` : `${questions.join(" and ")} not verified`;
+    const title = `${questions.join(" and ")} not ${result === "NO" ? "working" : "verified"}`;
     const more = same.length - MAX_NAMED;
     const names =
       more > 0 && same.length === vms.length

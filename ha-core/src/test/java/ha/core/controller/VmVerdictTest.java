@@ -164,7 +164,7 @@ final class VmVerdictTest {
     assertAnswer(WEB, ALERTS, "NO alert-recipient-missing");
     assertThat(scene.status().protection().orElseThrow().advice())
         .map(one -> one.code().value())
-        .containsOnly("fencing-not-tested", "rehearsal-not-scheduled");
+        .containsOnly("fencing-not-tested", "fence-shares-power", "rehearsal-not-scheduled");
     assertThat(scene.problems()).isEmpty();
     assertThat(moves().faults()).isEmpty();
     assertThat(moves().checked(Map.of(WEB, BOB))).containsOnlyKeys(WEB);
@@ -321,6 +321,21 @@ final class VmVerdictTest {
                   .entries())
           .containsAll(request.entries());
     }
+  }
+
+  @Test
+  void anAgentReceivesNoProblemsByDefault() {
+    scene.reconfigure("resources:", "alerts: {team: {agent: /bin/true}}\nresources:");
+    assertAnswer(WEB, ALERTS, "NO alert-recipient-missing");
+  }
+
+  @Test
+  void anOutdatedObstacleIsNoLongerANo() {
+    scene.reconfigure("memory: 100", "memory: 50");
+    MoveForecast old = MoveForecast.of(scene.view(), Scheduler::decide).asOutdated();
+    assertThat(ClusterVerdict.status(scene.view(), old).protection().orElseThrow().vms())
+        .map(vm -> vm.answer(FAILOVER).result())
+        .containsOnly(VerdictResult.NOT_VERIFIED);
   }
 
   @Test

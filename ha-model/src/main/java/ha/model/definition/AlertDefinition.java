@@ -32,6 +32,11 @@ public record AlertDefinition(
     attributes = List.copyOf(attributes);
   }
 
+  /** False for an agent with the default kinds. */
+  public boolean receivesProblems() {
+    return kinds.contains(AlertKind.ERROR) || kinds.contains(AlertKind.WARNING);
+  }
+
   /** The delivery method. Paths of secrets may be relative to the directory of {@code had.yaml}. */
   public sealed interface Channel {
     /** The files that it reads: secrets and certificates. */

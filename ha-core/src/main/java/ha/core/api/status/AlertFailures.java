@@ -78,12 +78,13 @@ public final class AlertFailures {
   }
 
   /**
-   * The latest delivery or test that a recipient has accepted with its current settings. A node
-   * records at most one delivery per hour and recipient.
+   * The latest delivery or test that a recipient of problems has accepted with its current
+   * settings. A node records at most one delivery per hour and recipient.
    */
   public static Optional<Instant> lastDelivery(ApiView view) {
     return view.definitions().stream()
         .flatMap(definitions -> definitions.alerts().entrySet().stream())
+        .filter(recipient -> recipient.getValue().receivesProblems())
         .flatMap(recipient ->
             reported(view, deliveryAttribute(recipient.getKey())).values().stream()
                 .map(value -> value.split(" ", 2))

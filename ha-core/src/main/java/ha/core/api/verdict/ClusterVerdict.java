@@ -16,21 +16,26 @@ import ha.api.VmVerdict;
 import ha.core.api.status.AlertFailures;
 import ha.core.api.status.StatusBuilder;
 import ha.core.api.view.ApiView;
+import ha.fencing.FenceTopology;
+import ha.model.DeviceId;
 import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import ha.model.job.RehearsalResult;
 import ha.model.job.Rehearsals;
 import ha.model.message.Fix;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
+import ha.model.yaml.syntax.FindingCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Combines the scheduler's forecast, the problems and the nodes' evidence. It runs no scheduler.
@@ -109,18 +114,30 @@ public final class ClusterVerdict {
 
   private VerdictAnswer alerts(Definitions definitions) {
     AnswerBuilder answer = new AnswerBuilder(VerdictQuestion.ALERTS, view.at());
+    List<String> recipients =
+        definitions.alerts().entrySet().stream()
+            .filter(one -> one.getValue().receivesProblems())
+            .map(Map.Entry::getKey)
+            .toList();
     if (definitions.alerts().isEmpty()) {
       answer.fault(
           VerdictCode.ALERT_RECIPIENT_MISSING.reason(
               "the cluster has no alert recipient, so it notifies nobody of a failure",
               Fix.hactl("config", "edit").after("add a recipient under 'alerts'")));
+    } else if (recipients.isEmpty()) {
+      answer.fault(
+          VerdictCode.ALERT_RECIPIENT_MISSING.reason(
+              "no alert recipient receives errors or warnings",
+              Fix.hactl("config", "edit")
+                  .after("add 'error' and 'warning' to the 'kinds' of a recipient")));
     }
     List<VerdictReason> failing =
         status.problems().stream()
-            .filter(problem -> problem.is(AlertFailures.AlertRecipientFailing.class))
+            .filter(
+                problem -> recipients.stream().anyMatch(name -> AlertFailures.isOf(name, problem)))
             .map(ProblemEffects::reason)
             .toList();
-    failing.forEach(failing.size() == definitions.alerts().size() ? answer::fault : answer::doubt);
+    failing.forEach(failing.size() == recipients.size() ? answer::fault : answer::doubt);
     answer.evidence(
         AlertFailures.lastDelivery(view),
         VerdictCode.ALERT_DELIVERY_NOT_TESTED.reason(
@@ -142,8 +159,39 @@ public final class ClusterVerdict {
         }
       }
     }
+    view.definitions().flatMap(this::powerAdvice).ifPresent(advice::add);
     view.definitions().flatMap(this::rehearsalAdvice).ifPresent(advice::add);
     return advice;
+  }
+
+  /** The answers about failovers assume that the fence devices outlive their server. */
+  private Optional<VerdictReason> powerAdvice(Definitions definitions) {
+    List<NodeName> servers =
+        definitions.servers().stream().filter(node -> sharesPower(definitions, node)).toList();
+    if (servers.isEmpty() || status.vms().isEmpty() || status.servers().size() < 2) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new VerdictReason(
+            FindingCode.FENCE_SHARES_POWER.code(),
+            Optional.empty(),
+            "if "
+                + Phrases.any(servers)
+                + " loses mains power together with its BMC, its VMs restart only after your"
+                + " confirmation",
+            List.of(
+                Fix.hactl("explain", "--code", FindingCode.FENCE_SHARES_POWER.code().value())
+                    .after("for the remedies, run"))));
+  }
+
+  private static boolean sharesPower(Definitions definitions, NodeName node) {
+    List<List<DeviceId>> levels = FenceTopology.levels(definitions, node);
+    return !levels.isEmpty()
+        && levels.stream()
+            .allMatch(level ->
+                level.stream()
+                    .flatMap(id -> Stream.ofNullable(definitions.fenceDevices().get(id)))
+                    .anyMatch(device -> DeviceTrait.SHARES_POWER.appliesTo(device.agent())));
   }
 
   private Optional<VerdictReason> rehearsalAdvice(Definitions definitions) {

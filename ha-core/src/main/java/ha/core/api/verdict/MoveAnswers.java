@@ -146,7 +146,8 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
         .ifPresent(obstacle -> {
           vm.problems(answer.question(), ProblemEffects.CAUSES, vm.targets(move))
               .forEach(answer::fault);
-          if (!answer.hasFault() || obstacle.code().equals(VerdictCode.FAILOVER_EXCLUDED.code())) {
+          if ((!answer.hasFault() && !forecast.outdated())
+              || obstacle.code().equals(VerdictCode.FAILOVER_EXCLUDED.code())) {
             answer.fault(obstacle);
           }
         });

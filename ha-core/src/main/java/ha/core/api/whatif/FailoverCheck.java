@@ -253,8 +253,8 @@ public final class FailoverCheck {
         .map(cause ->
             VerdictCode.FAILOVER_AT_RISK.reason(
                 cause,
-                Fix.advice(
-                    "fix the cause, or give the VMs that may stay down a negative priority")));
+                Fix.hactl("simulate", "--node-down", lost)
+                    .after("fix the cause; for details, run")));
   }
 
   private Optional<Primitive> vm(ResourceFate fate) {

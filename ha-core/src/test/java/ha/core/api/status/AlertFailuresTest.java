@@ -20,7 +20,7 @@ final class AlertFailuresTest extends HandlerScene {
   @ValueSource(
       strings = {
         "mail: old",
-        "agent: /bin/old",
+        "agent: /bin/old, kinds: [error]",
         "webhook: 'https://example.org', template: '[\"old\"]'"
       })
   void aDeliverySurvivesARebootButNoChangeOfTheRecipient(String settings) {
