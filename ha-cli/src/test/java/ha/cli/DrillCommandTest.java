@@ -88,8 +88,8 @@ final class DrillCommandTest extends CommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"PASSED, 0", "SKIPPED, 0", "START_FAILED, 1"})
-  void onlyAFailedRehearsalFailsTheCommand(RehearsalResult.RehearsalOutcome outcome, int code) {
+  @CsvSource({"PASSED, 0", "SKIPPED, 3", "START_FAILED, 1"})
+  void onlyAPassedRehearsalIsASuccess(RehearsalResult.RehearsalOutcome outcome, int code) {
     var result = new RehearsalResult(Samples.NOW, outcome, Optional.empty(), "the cause");
     SortedMap<String, String> stored =
         new TreeMap<>(Map.of("lasting/#rehearsal", Json.text(result)));

@@ -11,6 +11,7 @@ import ha.api.VerdictQuestion;
 import ha.api.VerdictReason;
 import ha.api.VerdictResult;
 import ha.api.VmVerdict;
+import ha.model.job.Rehearsals;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,9 @@ class ProtectionStatusTest extends CommandTest {
                 ? List.of(SampleVerdicts.NO_RECIPIENT)
                 : List.of(SampleVerdicts.NO_RECIPIENT, SampleVerdicts.UNTESTED_RESTORE)),
         SampleVerdicts.untestedFencing(Samples.ALICE),
-        SampleVerdicts.untestedFencing(Samples.BOB));
+        SampleVerdicts.untestedFencing(Samples.BOB),
+        VerdictCode.REHEARSAL_SKIPPED.reason(Samples.ALICE, "alice has no room", Rehearsals.RUN),
+        VerdictCode.REHEARSAL_SKIPPED.reason(Samples.BOB, "bob has no room", Rehearsals.RUN));
 
     Golden.check("status-protection", section("status"));
     Golden.check("status-protection-wide", section("status --node bob -o wide"));

@@ -7,6 +7,7 @@ import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.DoctorFinding;
 import ha.api.FailoverReadiness;
 import ha.api.ResourceStatus;
+import ha.api.VerdictCode;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;
@@ -61,7 +62,11 @@ public final class StatusView {
     FindingSection.onto(
         page,
         "Advice",
-        verdict.advice().stream().map(DoctorFinding::advice).toList(),
+        verdict.advice().stream()
+            // The table of the nodes already has this advice.
+            .filter(advice -> !advice.code().equals(VerdictCode.FENCING_NOT_TESTED.code()))
+            .map(DoctorFinding::advice)
+            .toList(),
         status.servers());
   }
 

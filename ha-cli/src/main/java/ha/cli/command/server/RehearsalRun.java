@@ -73,6 +73,6 @@ record RehearsalRun(Context context, JobOptions options) {
             page.add(
                 passed ? Line.GOOD : result.hasFailed() ? Line.BAD : Line.WARNING,
                 result.at().truncatedTo(ChronoUnit.SECONDS) + ": " + result.text()));
-    return result.hasFailed() ? ExitCode.FAILED : ExitCode.OK;
+    return passed ? ExitCode.OK : result.hasFailed() ? ExitCode.FAILED : ExitCode.CONDITION_FALSE;
   }
 }
