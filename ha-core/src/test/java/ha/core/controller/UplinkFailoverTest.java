@@ -104,7 +104,7 @@ class UplinkFailoverTest {
   void lostTestPacketsAreReportedAndMoveNothing() {
     for (NodeName node : List.of(ALICE, BOB)) {
       NodeName peer = node.equals(ALICE) ? BOB : ALICE;
-      var report = new NetworkProbeReport(1, List.of(), List.of(peer), scene.cluster.wall());
+      var report = new NetworkProbeReport(1, List.of(), List.of(peer), scene.cluster.wall(), 1500);
       scene.attribute(node, NetworkProbeReport.attribute("br0"), Json.text(report));
       scene.attribute(node, NetworkProbeReport.reachedAttribute("br0"), peer.value());
     }

@@ -115,7 +115,7 @@ final class VmVerdictTest {
       List<NodeName> peers = List.of(peer(node));
       var report =
           new NetworkProbeReport(
-              1, pass ? peers : List.of(), pass ? List.of() : peers, scene.cluster.wall());
+              1, pass ? peers : List.of(), pass ? List.of() : peers, scene.cluster.wall(), 1500);
       scene.attribute(node, NetworkProbeReport.attribute("br0"), Json.text(report));
       scene.attribute(node, NetworkProbeReport.reachedAttribute("br0"), peer(node).value());
     }
@@ -336,6 +336,16 @@ final class VmVerdictTest {
     assertThat(ClusterVerdict.status(scene.view(), old).protection().orElseThrow().vms())
         .map(vm -> vm.answer(FAILOVER).result())
         .containsOnly(VerdictResult.NOT_VERIFIED);
+  }
+
+  @Test
+  void aSmallerMtuOnOneServerIsAFaultAlthoughTestPacketsPass() {
+    var report = new NetworkProbeReport(1, List.of(ALICE), List.of(), scene.cluster.wall(), 1400);
+    scene.attribute(BOB, NetworkProbeReport.attribute("br0"), Json.text(report));
+    assertAnswer(WEB, NETWORK, "NO guest-network-mtu-differs");
+    assertAnswer(MAIL, FAILOVER, "YES");
+    packets(true);
+    assertAnswer(WEB, NETWORK, "YES");
   }
 
   @Test

@@ -13,9 +13,14 @@ import java.util.Optional;
  * @param address the MAC address of the node's test port
  * @param passing the peers with which packets pass in both directions
  * @param at when the lists were last confirmed
+ * @param mtu that of the bridge, but at most {@link #ETHERNET_MTU}
  */
 public record NetworkProbeReport(
-    long address, List<NodeName> passing, List<NodeName> failing, Instant at) {
+    long address, List<NodeName> passing, List<NodeName> failing, Instant at, int mtu) {
+
+  /** Guests use this MTU unless they are configured otherwise. */
+  public static final int ETHERNET_MTU = 1500;
+
   static final String PREFIX = "#network-test/report/";
 
   public static String attribute(String network) {

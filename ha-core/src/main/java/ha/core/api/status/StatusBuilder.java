@@ -271,6 +271,7 @@ public record StatusBuilder(ApiView situation) {
     all.addAll(EvacuationStatus.of(situation).problems());
     all.addAll(UplinkLost.problems(situation.record()));
     all.addAll(GuestNetworkFailed.problems(situation.record()));
+    all.addAll(GuestNetworkMtuDiffers.problems(situation.record()));
     situation.diagnosis().problems().stream()
         .filter(problem -> noQuorum.filter(shown -> isSame(shown, problem)).isEmpty())
         .forEach(all::add);

@@ -1,10 +1,12 @@
 package ha.core.api.verdict;
 
+import ha.api.StatusProblem;
 import ha.api.VerdictAnswer;
 import ha.api.VerdictCode;
 import ha.api.VerdictQuestion;
 import ha.api.VerdictReason;
 import ha.core.api.status.GuestNetworkFailed;
+import ha.core.api.status.GuestNetworkMtuDiffers;
 import ha.core.api.status.UplinkLost;
 import ha.model.NodeName;
 import ha.model.ledger.GuestNetworks;
@@ -61,15 +63,16 @@ record NetworkAnswer(JudgedVm vm, List<NodeName> targets) {
 
   Stream<VerdictReason> lostPackets() {
     return vm.status().problems().stream()
-        .filter(problem -> problem.is(GuestNetworkFailed.class))
-        .filter(problem ->
-            problem
-                .subject()
-                .filter(networks()::contains)
-                .map(this::evidence)
-                .filter(NetworkEvidence.PacketsLost.class::isInstance)
-                .isPresent())
+        .filter(this::losesPackets)
+        .filter(problem -> networks().contains(problem.subject().orElseThrow()))
         .map(ProblemEffects::reason);
+  }
+
+  private boolean losesPackets(StatusProblem problem) {
+    return problem.is(GuestNetworkFailed.class)
+        ? evidence(problem.subject().orElseThrow()) instanceof NetworkEvidence.PacketsLost
+        : problem.is(GuestNetworkMtuDiffers.class)
+            && servers().contains(problem.node().orElseThrow());
   }
 
   private NetworkEvidence evidence(String network) {

@@ -79,7 +79,7 @@ final class NetworkProbe {
     try {
       if (retryAt.filter(now::before).isEmpty() && port.connect()) {
         exchange(peers, elapsed);
-        updateReport(now);
+        updateReport(Math.min(port.mtu(), NetworkProbeReport.ETHERNET_MTU), now);
         retryAt = Optional.empty();
         return report;
       }
@@ -113,7 +113,7 @@ final class NetworkProbe {
     }
   }
 
-  private void updateReport(MonoTime now) {
+  private void updateReport(int mtu, MonoTime now) {
     List<NodeName> passing = new ArrayList<>();
     List<NodeName> failing = new ArrayList<>();
     Duration age = Duration.ZERO;
@@ -128,11 +128,13 @@ final class NetworkProbe {
     boolean same =
         report
             .filter(old -> old.passing().equals(passing) && old.failing().equals(failing))
+            .filter(old -> old.mtu() == mtu)
             .isPresent();
     if (!same || (!passing.isEmpty() && !now.before(renewAt))) {
       report =
           Optional.of(
-              new NetworkProbeReport(port.address(), passing, failing, Instant.now().minus(age)));
+              new NetworkProbeReport(
+                  port.address(), passing, failing, Instant.now().minus(age), mtu));
       renewAt = now.plus(RENEWAL);
     }
   }

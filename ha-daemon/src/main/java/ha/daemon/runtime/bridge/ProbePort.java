@@ -7,6 +7,9 @@ import java.util.List;
 interface ProbePort extends AutoCloseable {
   long address();
 
+  /** The MTU of the bridge. */
+  int mtu() throws IOException;
+
   /** Takes the next step to connect the port. True if the bridge forwards its frames. */
   boolean connect() throws IOException, InterruptedException;
 

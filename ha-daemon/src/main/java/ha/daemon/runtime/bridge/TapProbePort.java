@@ -44,6 +44,11 @@ final class TapProbePort implements ProbePort {
   }
 
   @Override
+  public int mtu() throws IOException {
+    return Integer.parseInt(Files.readString(NET.resolve(port.bridge() + "/mtu")).strip());
+  }
+
+  @Override
   public boolean connect() throws IOException, InterruptedException {
     if (tap.isEmpty()) {
       Path bridge = NET.resolve(port.bridge() + "/bridge");

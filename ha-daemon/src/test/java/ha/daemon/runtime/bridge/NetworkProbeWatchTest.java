@@ -69,6 +69,11 @@ class NetworkProbeWatchTest {
     }
 
     @Override
+    public int mtu() {
+      return 1500;
+    }
+
+    @Override
     public long address() {
       return name.equals(ALICE) ? 1 : 2;
     }
