@@ -11,7 +11,7 @@ import ha.api.VerdictQuestion;
 import ha.api.VerdictReason;
 import ha.api.VerdictResult;
 import ha.api.VmVerdict;
-import ha.model.job.Rehearsals;
+import ha.model.ledger.Rehearsals;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package ha.policy.facts;
 
 import ha.model.ResourceId;
+import ha.model.definition.MemoryBudget;
 import ha.model.vm.HostReport;
-import ha.model.vm.MemoryBudget;
 import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalLong;

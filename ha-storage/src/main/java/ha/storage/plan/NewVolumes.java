@@ -9,7 +9,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Sha256;
 import ha.model.Sizes;
-import ha.model.job.Rehearsals;
+import ha.model.ledger.Rehearsals;
 import ha.model.message.Fix;
 import ha.model.ownership.VolumeOwnership;
 import ha.model.vm.FirmwareVolume;

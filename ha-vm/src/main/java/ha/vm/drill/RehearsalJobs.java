@@ -33,7 +33,7 @@ import ha.model.job.JobStep;
 import ha.model.job.RehearsalDetail;
 import ha.model.job.RehearsalResult;
 import ha.model.job.RehearsalResult.RehearsalOutcome;
-import ha.model.job.Rehearsals;
+import ha.model.ledger.Rehearsals;
 import ha.model.message.Fix;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmRecord;

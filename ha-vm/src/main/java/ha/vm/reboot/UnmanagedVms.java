@@ -6,7 +6,7 @@ import ha.api.job.VmHost;
 import ha.jobs.JobDraft;
 import ha.model.NodeName;
 import ha.model.Phrases;
-import ha.model.job.Rehearsals;
+import ha.model.ledger.Rehearsals;
 import java.util.List;
 import java.util.Optional;
 

@@ -12,7 +12,7 @@ import ha.jobs.TestLeader;
 import ha.model.Formats;
 import ha.model.Term;
 import ha.model.job.JobAction;
-import ha.model.job.Rehearsals;
+import ha.model.ledger.Rehearsals;
 import ha.storage.simulated.SimulatedDrbd;
 import ha.storage.simulated.SimulatedHost;
 import ha.storage.simulated.SimulatedLvm;

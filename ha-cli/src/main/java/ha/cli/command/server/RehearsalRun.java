@@ -15,7 +15,7 @@ import ha.cli.text.Line;
 import ha.model.job.Job;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.RehearsalResult;
-import ha.model.job.Rehearsals;
+import ha.model.ledger.Rehearsals;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 

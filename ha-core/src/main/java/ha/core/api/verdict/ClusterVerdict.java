@@ -25,7 +25,7 @@ import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
 import ha.model.job.RehearsalResult;
-import ha.model.job.Rehearsals;
+import ha.model.ledger.Rehearsals;
 import ha.model.message.Fix;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;

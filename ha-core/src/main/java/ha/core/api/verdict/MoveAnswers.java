@@ -16,7 +16,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.DeviceTrait;
 import ha.model.job.RehearsalResult;
-import ha.model.job.Rehearsals;
+import ha.model.ledger.Rehearsals;
 import ha.model.ledger.ToolEvidence;
 import ha.model.message.Fix;
 import ha.model.snapshot.GuestDigest;

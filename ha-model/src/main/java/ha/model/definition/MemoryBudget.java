@@ -1,10 +1,9 @@
-package ha.model.vm;
+package ha.model.definition;
 
 import ha.model.NodeName;
-import ha.model.definition.AgentTrait;
-import ha.model.definition.AttributeSet;
-import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.vm.HostReport;
+import ha.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

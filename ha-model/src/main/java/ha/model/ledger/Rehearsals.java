@@ -1,13 +1,13 @@
-package ha.model.job;
+package ha.model.ledger;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
+import ha.model.job.Job;
+import ha.model.job.JobPlan;
+import ha.model.job.RehearsalResult;
 import ha.model.json.Json;
-import ha.model.ledger.ClusterRecord;
-import ha.model.ledger.LastingAttributes;
-import ha.model.ledger.LedgerEntry;
 import ha.model.message.Fix;
 import java.util.ArrayList;
 import java.util.List;
