@@ -7,10 +7,14 @@ import ha.host.schedule.PeriodicTask;
 import ha.host.schedule.TaskScheduler;
 import ha.model.Durations;
 import ha.model.MonoTime;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.ledger.ClusterRecord;
 import ha.model.plan.PlannedAction;
+import ha.model.vm.VmOperation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -27,6 +31,8 @@ final class ReadinessTask {
 
   /** A problem must be seen twice, because a job or a package update may be replacing a file. */
   private static final Duration CONFIRMATION = Duration.ofSeconds(5);
+
+  private static final Set<JobKind> STARTING_VMS = Set.of(JobKind.CREATE_VM, JobKind.REHEARSAL);
 
   private final ReadinessCheck check;
   private final DaemonTasks tasks;
@@ -82,13 +88,23 @@ final class ReadinessTask {
                 () -> reportIfBlocked(problem)));
   }
 
-  private static boolean isBusy(CoreSnapshot state) {
+  private boolean isBusy(CoreSnapshot state) {
     for (PlannedAction.Operation running : state.operations()) {
       if (running.interval().isZero()) {
         return true;
       }
     }
-    return state.fencing();
+    return state.fencing() || (check.quietPeriod().isPositive() && expectsVm(state.record()));
+  }
+
+  /** The target of a migration runs no operation of its own while it receives the VM. */
+  private static boolean expectsVm(ClusterRecord record) {
+    for (VmOperation operation : record.operations()) {
+      if (operation instanceof VmOperation.VmMigration migration && migration.holdsLock()) {
+        return true;
+      }
+    }
+    return record.activeJobs().anyMatch(job -> STARTING_VMS.contains(job.plan().kind()));
   }
 
   private synchronized void reportIfBlocked(HostProblem problem) {

@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.core.controller.state.HostProblem;
 import ha.host.schedule.VirtualTasks;
+import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.vm.VmOperation;
 import ha.storage.simulated.SimulatedHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -148,6 +153,26 @@ final class ReadinessTaskTest {
     change(true);
     assertThat(after(55)).isEmpty();
     assertThat(after(30)).isPresent();
+  }
+
+  @Test
+  void aCheckWaitsWhileAMigrationArrives() {
+    var migration =
+        new VmOperation.VmMigration(
+            new ResourceId("web"),
+            new NodeName("bob"),
+            new NodeName("alice"),
+            VmOperation.MigrationPhase.SENDING,
+            true);
+    daemon.publish(
+        ReadinessChecksTest.DEFINITIONS,
+        ClusterRecord.EMPTY.apply(
+            ClusterRecord.EMPTY.position(),
+            new LedgerEntry.VmOperationChanged(Instant.EPOCH, migration)));
+    change(true);
+    assertThat(after(600)).isEmpty();
+    daemon.publish(ReadinessChecksTest.DEFINITIONS, ClusterRecord.EMPTY);
+    assertThat(after(90)).isPresent();
   }
 
   @Test
