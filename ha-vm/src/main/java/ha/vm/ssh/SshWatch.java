@@ -59,6 +59,7 @@ public final class SshWatch {
   /** Queued migrations must not repeat a wait that has not helped. */
   private static final Duration AFTER_FUTILE_WAIT = Duration.ofMinutes(10);
 
+  private static final Duration CONFIRMATION = Duration.ofSeconds(10);
   private static final Duration BETWEEN_REPAIRS = Duration.ofHours(1);
 
   private static final Duration DURING_REPAIR = Duration.ofSeconds(2);
@@ -288,6 +289,11 @@ public final class SshWatch {
         && start.test(new VolumeRequest.SetUpSsh(volume))) {
       nextRepair.put(login, tasks.now().plus(BETWEEN_REPAIRS));
       repairStarted = true;
+      return Optional.empty();
+    }
+    // sshd may only be restarting. A timeout has already lasted longer than that.
+    if (!failing && tasks.now().before(began.plus(CONFIRMATION))) {
+      task.runAfter(CONFIRMATION);
       return Optional.empty();
     }
     // A failed link has its own problem.

@@ -100,6 +100,18 @@ final class SshWatchTest {
   }
 
   @Test
+  void aRestartOfSshdIsNoFault() {
+    Runnable fix = breakLogin("connect to host bob port 22: Connection refused");
+    watch.requestCheck();
+    daemon.pass(Duration.ofSeconds(2));
+    assertThat(hasEvidence).isFalse();
+    fix.run();
+    daemon.pass(Duration.ofSeconds(10));
+    assertThat(problems).isEmpty();
+    assertThat(hasEvidence).isTrue();
+  }
+
+  @Test
   void newHostKeysOfThePeerAreRepaired() {
     breakLogin(NEW_KEYS);
     leader.setAttribute(BOB, SshFiles.ATTRIBUTE, Optional.of("changed"));
@@ -141,7 +153,7 @@ final class SshWatchTest {
         loginWorks
             ? host.answer("virsh", 1, "nc: not found")
             : breakLogin("connect to host bob: Connection timed out");
-    daemon.pass(Duration.ofSeconds(90));
+    daemon.pass(Duration.ofSeconds(100));
     assertThat(problems)
         .singleElement()
         .asString()
