@@ -223,6 +223,11 @@ public final class DrbdDriver {
     return setup("detach", minor);
   }
 
+  /** Does not wait for pending requests. */
+  public static List<String> forceDetach(int minor) {
+    return setup("detach", "" + minor, "--force");
+  }
+
   public static List<String> setNetOptions(DrbdEndpoints link, Map<String, String> options) {
     return with(setup("net-options", link.local(), link.peer()), options);
   }

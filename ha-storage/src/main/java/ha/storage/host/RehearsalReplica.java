@@ -107,9 +107,13 @@ public final class RehearsalReplica {
     return drbd.is(DrbdStatistics::isSuspended);
   }
 
-  /** A process cannot exit while its writes are suspended. */
+  /**
+   * A process cannot exit while its writes are suspended. The peer may be Primary too, so they must
+   * fail instead of reaching the disk.
+   */
   public void stop(StorageTools.StorageTask stopGuest) throws IOException, InterruptedException {
     if (isSuspended()) {
+      tools.run(DrbdDriver.forceDetach(volume.minor()));
       tools.run(DrbdDriver.resumeIo(volume.minor()));
     }
     stopGuest.run();

@@ -47,7 +47,7 @@ final class RehearsalKeeperTest {
     SimulatedLvm.Group group = host.lvm.addGroup("vg0", "/dev/sdb", 1L << 30);
     host.drbd.load("8.4.11");
     host.install(_ -> "", "blkdiscard", "drbdmeta");
-    List.of("down", "resume-io", "primary").forEach(word -> host.answer(word, 0, ""));
+    List.of("down", "detach", "resume-io", "primary").forEach(word -> host.answer(word, 0, ""));
     keeper.create(servers.job());
     drbd = host.drbd.up(Rehearsals.VOLUME.value());
     drbd.attach(101, host.lvm.addVolume(group, "other", 4 << 20), 4 << 20);
@@ -93,7 +93,9 @@ final class RehearsalKeeperTest {
     host.answer(
         "events2", 0, "exists resource name:ha-rehearsal-disk role:Primary suspended:fencing\n");
     check(keeper);
-    assertThat(host.commands()).extracting(ToolCall::verb).containsSubsequence("resume-io", "down");
+    assertThat(host.commands())
+        .extracting(ToolCall::verb)
+        .containsSubsequence("detach", "resume-io", "down");
     assertThat(run(JobAction.REHEARSAL_MIGRATE)).contains("lost their connection");
   }
 
