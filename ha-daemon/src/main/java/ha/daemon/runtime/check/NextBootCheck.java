@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads what the server needs to rejoin after a reboot or a fence. */
@@ -23,6 +24,9 @@ record NextBootCheck(NodeConfig running) implements ReadinessCheck {
   private static final String UNIT = "/etc/systemd/system/had.service";
   private static final String IMAGE = "vmlinuz-";
   private static final String INTERFACES = "/etc/network/interfaces";
+  private static final String QEMU_CONF = "/etc/libvirt/qemu.conf";
+  private static final Pattern ACCOUNT =
+      Pattern.compile("(?m)^\\s*(user|group)\\s*=\\s*[\"']([^\"'+0-9][^\"']*)[\"']");
   private static final Pattern NUMBER = Pattern.compile("([0-9]{1,9})");
 
   @Override
@@ -36,6 +40,8 @@ record NextBootCheck(NodeConfig running) implements ReadinessCheck {
             "/etc/modprobe.d/*",
             modules + "/modules.dep.bin",
             modules + "/kernel/drivers/block/drbd/*",
+            QEMU_CONF,
+            "/etc/{passwd,group}",
             INTERFACES,
             INTERFACES + ".d/*"));
   }
@@ -44,7 +50,26 @@ record NextBootCheck(NodeConfig running) implements ReadinessCheck {
   public Optional<HostProblem> run(CheckedServer server) throws IOException, InterruptedException {
     Optional<HostProblem> module = module(server);
     Optional<HostProblem> network = network(server);
-    return daemon(server).or(() -> module).or(() -> network);
+    Optional<HostProblem> libvirt = libvirt(server);
+    return daemon(server).or(() -> module).or(() -> network).or(() -> libvirt);
+  }
+
+  /** libvirt reads this file only when it starts, and has no command that validates it. */
+  private static Optional<HostProblem> libvirt(CheckedServer server)
+      throws IOException, InterruptedException {
+    Matcher setting = ACCOUNT.matcher(OptionalFiles.text(server.at(QEMU_CONF)).orElse(""));
+    while (setting.find()) {
+      String database = setting.group(1).equals("user") ? "passwd" : "group";
+      try {
+        server.query(ToolQuery.text(List.of("getent", database, "--", setting.group(2))));
+      } catch (HostQueries.QueryFailed e) {
+        return CheckedServer.problem(
+            "libvirt would not start after a reboot: the %s '%s' does not exist"
+                .formatted(setting.group(1), setting.group(2)),
+            "correct " + QEMU_CONF + " on that node");
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<HostProblem> daemon(CheckedServer server) {

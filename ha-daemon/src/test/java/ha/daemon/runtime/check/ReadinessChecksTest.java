@@ -272,6 +272,17 @@ final class ReadinessChecksTest {
   }
 
   @Test
+  void theNextStartOfLibvirtNeedsItsUser() throws Exception {
+    NextBootCheck check = bootableHost();
+    host.install(_ -> "", "getent");
+    host.answer("qemmu", 2, "");
+    write("etc/libvirt/qemu.conf", "#user = \"qemmu\"\nuser = \"+64055\"\ngroup = \"kvm\"\n");
+    assertThat(problem(check)).isEmpty();
+    write("etc/libvirt/qemu.conf", "group = \"kvm\"\nuser=\"qemmu\"\n");
+    assertThat(problem(check)).contains("the user 'qemmu' does not exist");
+  }
+
+  @Test
   void missingBackupCredentialsAreReported() throws Exception {
     var repositories =
         new ResticRepositories((command, _) -> host.run(command, Duration.ZERO), root, root);
