@@ -20,6 +20,11 @@ interface ReadinessCheck {
     return Duration.ZERO;
   }
 
+  /** True if a run could disturb a package update, and should wait until the inputs are stable. */
+  default boolean awaitsStableInputs() {
+    return false;
+  }
+
   /** True if a run should wait, unless the inputs have changed or the last run has failed. */
   default boolean postponesRoutineRun(CheckedServer server) {
     return false;

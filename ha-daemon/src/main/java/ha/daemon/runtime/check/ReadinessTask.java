@@ -32,6 +32,12 @@ final class ReadinessTask {
   /** A problem must be seen twice, because a job or a package update may be replacing a file. */
   private static final Duration CONFIRMATION = Duration.ofSeconds(5);
 
+  /** A service that keeps crashing changes the inputs forever, so this wait has a limit. */
+  private static final Duration MAX_SETTLING = Duration.ofSeconds(30);
+
+  /** A check without a result for this long is a problem, although an overload may be the cause. */
+  private static final Duration MAX_UNKNOWN = Duration.ofMinutes(10);
+
   private static final Set<JobKind> STARTING_VMS = Set.of(JobKind.CREATE_VM, JobKind.REHEARSAL);
 
   private final ReadinessCheck check;
@@ -41,6 +47,9 @@ final class ReadinessTask {
   private Optional<String> inputs = Optional.empty();
   private MonoTime expiry;
   private int failures;
+  private Optional<String> lastReading = Optional.empty();
+  private Optional<MonoTime> changingSince = Optional.empty();
+  private Optional<MonoTime> unknownSince = Optional.empty();
   private volatile MonoTime quietFrom;
 
   // Shared with the task that detects a blocked run.
@@ -73,6 +82,7 @@ final class ReadinessTask {
               if (!needed.test(state)) {
                 inputs = Optional.empty();
                 failures = 0;
+                unknownSince = Optional.empty();
                 report.accept(Optional.empty());
               } else if (!isBusy(state) && !tasks.now().before(quietFrom)) {
                 run(server.apply(state));
@@ -130,7 +140,12 @@ final class ReadinessTask {
     Optional<String> current = check.inputs(server);
     boolean changed = inputs.isPresent() && !current.equals(inputs);
     MonoTime start = tasks.now();
-    if (endReading() || !current.equals(inputs)) {
+    boolean wasBlocked = endReading();
+    if (check.awaitsStableInputs() && isSettling(current, changed)) {
+      task.runAfter(CONFIRMATION.multipliedBy(2));
+      return;
+    }
+    if (wasBlocked || !current.equals(inputs)) {
       inputs = current;
       // A service that keeps crashing changes the inputs in each run.
       failures = Math.min(failures, 1);
@@ -143,6 +158,7 @@ final class ReadinessTask {
     }
     try {
       Optional<HostProblem> found = check.run(server);
+      unknownSince = Optional.empty();
       failures = found.isPresent() ? failures + 1 : 0;
       if (failures == 1
           && changed
@@ -164,9 +180,33 @@ final class ReadinessTask {
         report.accept(found);
       }
     } catch (IOException e) {
-      // An overloaded host proves neither a problem nor its end.
-      LOG.debug("a host check has no result: {}", e.getMessage());
-      expiry = tasks.now().plus(CheckedServer.TIMEOUT);
+      noResult(start, e);
+    }
+  }
+
+  private boolean isSettling(Optional<String> current, boolean changed) {
+    boolean stable = current.equals(lastReading);
+    lastReading = current;
+    MonoTime since = changingSince.orElse(tasks.now());
+    boolean waits =
+        changed && !stable && failures == 0 && tasks.now().before(since.plus(MAX_SETTLING));
+    changingSince = Optional.of(since).filter(_ -> waits);
+    return waits;
+  }
+
+  /** An overloaded host proves neither a problem nor its end, but it must not stay "ready". */
+  private void noResult(MonoTime start, IOException cause) {
+    LOG.debug("a host check has no result: {}", cause.getMessage());
+    expiry = tasks.now().plus(CheckedServer.TIMEOUT);
+    MonoTime since = unknownSince.orElse(start);
+    unknownSince = Optional.of(since);
+    if (failures < 2 && !tasks.now().before(since.plus(MAX_UNKNOWN))) {
+      failures = 1; // The next result replaces this report, also on an overloaded host.
+      report.accept(
+          CheckedServer.problem(
+              "a readiness check has had no result for %d minutes: %s"
+                  .formatted(MAX_UNKNOWN.toMinutes(), cause.getMessage()),
+              "find out on that node why this hangs or fails, and check the load"));
     }
   }
 }

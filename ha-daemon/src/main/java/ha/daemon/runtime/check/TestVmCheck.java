@@ -61,6 +61,14 @@ final class TestVmCheck implements ReadinessCheck {
     return Duration.ofSeconds(45);
   }
 
+  /**
+   * A restart of libvirt waits up to 30 s for a running start, and answers no monitor meanwhile.
+   */
+  @Override
+  public boolean awaitsStableInputs() {
+    return true;
+  }
+
   /** On an overloaded host, the start would make the monitors of the real VMs time out. */
   @Override
   public boolean postponesRoutineRun(CheckedServer server) {

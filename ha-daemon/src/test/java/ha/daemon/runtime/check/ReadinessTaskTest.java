@@ -27,6 +27,7 @@ final class ReadinessTaskTest {
   private boolean broken;
   private boolean slow;
   private boolean overloaded;
+  private boolean awaitsStableInputs;
   private int runs;
   private Duration runTime = Duration.ZERO;
   private Runnable duringRead = () -> {};
@@ -45,6 +46,11 @@ final class ReadinessTaskTest {
           @Override
           public Duration quietPeriod() {
             return Duration.ofMinutes(1);
+          }
+
+          @Override
+          public boolean awaitsStableInputs() {
+            return awaitsStableInputs;
           }
 
           @Override
@@ -201,6 +207,35 @@ final class ReadinessTaskTest {
     slow = true;
     change(false);
     assertThat(after(300)).isPresent();
+  }
+
+  @Test
+  void aCheckThatKeepsTimingOutIsReportedUntilItHasAResult() {
+    slow = true;
+    change(false);
+    assertThat(after(540)).isEmpty();
+    assertThat(after(240).orElseThrow().text()).contains("no result for 10 minutes: timeout");
+    slow = false;
+    overloaded = true;
+    assertThat(after(150)).isEmpty();
+  }
+
+  @Test
+  void aDisturbingCheckWaitsForTheEndOfAnUpdate() {
+    awaitsStableInputs = true;
+    duringRead = () -> change(false);
+    after(30);
+    assertThat(runs).isEqualTo(1);
+    duringRead = () -> {};
+    after(15);
+    assertThat(runs).isEqualTo(2);
+  }
+
+  @Test
+  void endlessChangesDelayADisturbingCheckOnlyBriefly() {
+    awaitsStableInputs = true;
+    duringRead = () -> change(true);
+    assertThat(after(70)).isPresent();
   }
 
   @Test
