@@ -5,6 +5,7 @@
    The log records the migration, and a job takes the same record as its lock. The leader has no
    other memory, so the model also covers a new leader at any step. The record may lag behind
    the hypervisors. A request is a standby of the node that is not wanted.
+   The switchover is libvirt's, in which the target's copy stays paused until the source's has exited.
    Fencing is one atomic step here; Fencing.tla covers how it is done. *)
 EXTENDS Integers, FiniteSets
 
@@ -24,7 +25,8 @@ VARIABLES
   frozen,    \* the primaries that wait for the fence-peer handler
   outdated,  \* the replicas that the replicated log marks as outdated
   current,   \* the replicas that have every acknowledged write
-  vm,        \* on each node: "absent", "incoming" (paused) or "running"
+  vm,        \* on each node: "absent" or "running"; during a switchover, "paused" and then "exiting" on
+             \* the source; "incoming" or "complete" for the paused copy on the target
   wanted,    \* the node on which the VM should run
   budget,
   op         \* the recorded operation
@@ -39,8 +41,10 @@ Held == op.phase \in {"sending", "finishing"}
 On(n) == power[n] = "on"
 Connected == link = "up"
 Settled == \A n \in Nodes : power[n] # "lost"
-Migrating == \E n \in Nodes : vm[n] = "incoming"
+Migrating == \E n \in Nodes : vm[n] \in {"paused", "exiting", "complete"} \/ (vm[n] = "incoming" /\ Held)
 Guest == {n \in Nodes : vm[n] = "running"}
+\* The nodes that have the guest's current memory, and may still run it.
+Alive == {n \in Nodes : vm[n] \in {"running", "paused", "complete"}}
 Rule(name) == name \notin Broken
 
 Init ==
@@ -54,6 +58,7 @@ Init ==
 Usable(n) == On(n) /\ n \notin outdated /\ (n \in primary \/ Connected \/ ~On(Peer(n)))
 Chosen ==
   IF Held /\ Rule("IgnoreMigration") THEN op.target
+  ELSE IF frozen = Nodes /\ Guest # {} THEN CHOOSE n \in Guest : TRUE
   ELSE IF Usable(wanted) THEN wanted
   ELSE IF Usable(Peer(wanted)) THEN Peer(wanted)
   ELSE None
@@ -81,21 +86,39 @@ Send(n) ==
   /\ vm' = [vm EXCEPT ![n] = "incoming"]
   /\ UNCHANGED <<power, primary, allows, link, frozen, outdated, current, wanted, budget>>
 
-\* The hypervisors do this on their own, even while the cluster has no leader.
-Switch(n) ==
-  /\ vm[n] = "incoming" /\ vm[Peer(n)] = "running"
-  /\ vm' = [m \in Nodes |-> IF m = n THEN "running" ELSE "absent"]
-  /\ UNCHANGED <<power, primary, allows, link, frozen, outdated, current, wanted, budget>>
-
-Abort(n) ==
-  /\ vm[n] = "incoming"
-  /\ IF vm[Peer(n)] = "running" THEN budget > 0 /\ budget' = budget - 1 ELSE UNCHANGED budget
-  /\ vm' = [vm EXCEPT ![n] = "absent"]
+Sets(target, there, here) ==
+  /\ vm' = [m \in Nodes |-> IF m = target THEN there ELSE here]
   /\ UNCHANGED <<power, primary, allows, link, frozen, outdated, current, wanted>>
+
+\* The hypervisors do this on their own, even without a leader. The memory may use another network.
+\* Once the target has confirmed its copy, nothing can keep the source from exiting.
+Switch(n) ==
+  /\ UNCHANGED budget
+  /\ \/ vm[n] = "incoming" /\ vm[Peer(n)] = "running" /\ op = In("sending", n) /\ Sets(n, "complete", "paused")
+     \/ vm[n] = "complete" /\ vm[Peer(n)] = "paused" /\ Sets(n, "complete", "exiting")
+     \/ vm[Peer(n)] = "exiting" /\ Sets(n, vm[n], "absent")
+     \/ /\ vm[n] = "complete" /\ vm[Peer(n)] = "absent" /\ Sets(n, "running", "absent")
+     \/ /\ vm[n] = "complete" /\ ~Rule("ResumeBeforeExit") /\ Sets(n, "running", vm[Peer(n)])
+
+\* The source keeps the VM, and reports that. A cut link is a reason; any other one is a fault.
+Abort(n) ==
+  /\ op = In("sending", n) /\ op' = Idle
+  /\ vm[Peer(n)] = "paused" \/ (vm[Peer(n)] = "running" /\ vm[n] = "incoming")
+  /\ IF Connected /\ vm[n] # "absent" THEN budget > 0 /\ budget' = budget - 1 ELSE UNCHANGED budget
+  /\ Sets(n, IF vm[n] = "complete" THEN "incoming" ELSE vm[n], "running")
+
+\* The leader cannot tell whether a paused copy is complete, so it waits for the source's result.
+RemoveCopy(n) ==
+  /\ vm[n] \in {"incoming", "complete"}
+  /\ \/ ~Held
+     \/ vm[n] = "incoming" /\ vm[Peer(n)] = "absent"
+     \/ ~Rule("IgnoreMigration") /\ n # Chosen
+     \/ ~Rule("RemoveBeforeAbort") /\ ~Connected
+  /\ Sets(n, "absent", vm[Peer(n)]) /\ UNCHANGED budget
 
 Demote(n) ==
   /\ n \in primary /\ n # Chosen /\ (~Held \/ ~Rule("IgnoreMigration"))
-  /\ vm[n] # "running" \/ ~Rule("DemoteBeforeVmLeft")
+  /\ vm[n] = "absent" \/ ~Rule("DemoteBeforeVmLeft")
   /\ primary' = primary \ {n} /\ frozen' = frozen \ {n}
   /\ UNCHANGED <<power, allows, link, outdated, current, vm, wanted, budget>>
 
@@ -164,7 +187,7 @@ Resume(n) ==
   /\ outdated' = IF Rule("NoOutdatedMark") THEN outdated \cup {Peer(n)} ELSE outdated
   /\ UNCHANGED <<power, primary, allows, link, current, vm, wanted, budget>>
 
-\* The handler of n, if both are Primary.
+\* The handler of n, if both are still Primary at its deadline, which can be at any step.
 FenceLoser(n) ==
   /\ frozen = Nodes /\ n \notin outdated
   /\ Guest # {Peer(n)} \/ ~Rule("AnySideWins")
@@ -212,13 +235,13 @@ ChangeRequest ==
 Act ==
   \/ Repair \/ Reconnect
   \/ \E n \in Nodes :
-       \/ Allow(n) \/ PromoteForMigration(n) \/ StopForStandby(n) \/ Switch(n) \/ Abort(n)
+       \/ Allow(n) \/ PromoteForMigration(n) \/ StopForStandby(n) \/ Switch(n) \/ RemoveCopy(n)
        \/ Demote(n) \/ Disallow(n) \/ Promote(n) \/ Start(n)
        \/ Resume(n) \/ FenceLoser(n) \/ ConfirmOff(n) \/ Boot(n)
 
 Progress ==
   \/ Act /\ UNCHANGED op
-  \/ \E n \in Nodes : Send(n)
+  \/ \E n \in Nodes : Send(n) \/ Abort(n)
   \/ (Unlock \/ \E n \in Nodes : Begin(n) \/ Advance(n)) /\ UNCHANGED world
 
 Next ==
@@ -236,8 +259,17 @@ NothingLost == Guest \cap Writable \subseteq current
 JobIsAlone == op = Job => ~Migrating
 VmHasDisk == \A n \in Nodes : vm[n] # "absent" => n \in primary
 
-\* Only a power loss ends the VM. In particular, the cluster never fences the node that runs it.
-VmSurvives == [][Guest # {} /\ Guest' = {} => budget' < budget]_vars
+RunsOnce == Cardinality(Guest) <= 1 /\ (Guest # {} => Cardinality(Alive) = 1)
+
+\* Only a power loss ends the VM, or a fence during the switchover. The node that runs it is never fenced.
+VmSurvives == [][Alive # {} /\ Alive' = {} => budget' < budget \/ (power' # power /\ Guest = {})]_vars
+
+\* Two frozen Primaries need neither a fence nor the link.
+NeedsNoFence ==
+  frozen = Nodes =>
+    ENABLED (\E n \in Nodes :
+               \/ Abort(n) \/ Send(n) \/ ((Advance(n) \/ Unlock) /\ UNCHANGED world)
+               \/ (Switch(n) \/ RemoveCopy(n) \/ Demote(n)) /\ UNCHANGED op)
 
 \* The only state in which nothing more can happen is the goal.
 EndsClean ==
