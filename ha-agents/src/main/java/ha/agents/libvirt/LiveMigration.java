@@ -95,7 +95,8 @@ final class LiveMigration {
   }
 
   private AgentResult migrate(QemuProcesses processes, Path scratch) throws InterruptedException {
-    List<String> problems = problems(scratch);
+    List<String> problems =
+        watch.unlessCutOff(() -> problems(scratch)).orElse(List.of(MigrationWatch.CUT_OFF));
     if (!problems.isEmpty()) {
       return AgentResult.failed(
           "the migration was not started, and the domain keeps running on this node; on "
@@ -132,7 +133,9 @@ final class LiveMigration {
       result = new Swtpm(call, uuid).stop();
     }
     // Shortens the pause. If this fails, migrate_from resumes the domain.
-    if (result instanceof AgentResult.Ok && !paused && connection.resume(uuid)) {
+    if (result instanceof AgentResult.Ok
+        && !paused
+        && watch.unlessCutOff(() -> connection.resume(uuid)).orElse(false)) {
       pause = suspended.map(call.clock().now()::since);
     }
     return result;
@@ -198,8 +201,8 @@ final class LiveMigration {
 
   private AgentResult rollBack(String error) throws InterruptedException {
     DomainStatus status = abort();
-    DomainStatus copy = target.within(MAX_PAUSE).status(domain);
-    if (copy.is(Phase.RUNNING)) {
+    Optional<DomainStatus> copy = watch.unlessCutOff(() -> target.within(MAX_PAUSE).status(domain));
+    if (copy.filter(there -> there.is(Phase.RUNNING)).isPresent()) {
       return new AgentResult.Unknown(
           "migration failed (" + error + "), but the domain is running on " + host);
     }
@@ -211,7 +214,7 @@ final class LiveMigration {
       source.run(source.driver().sequence(job.restoreLimits(), commands.removeMark()));
     }
     // Even a complete copy is worthless: the source may have run and written since it was made.
-    if (copy instanceof Active && target.isMarkedMigrating(uuid)) {
+    if (copy.orElse(null) instanceof Active && target.isMarkedMigrating(uuid)) {
       target.run(target.driver().destroy(uuid));
     }
     return (status.is(Phase.RUNNING) || (paused && status.is(Phase.PAUSED))) && hasNoJob()

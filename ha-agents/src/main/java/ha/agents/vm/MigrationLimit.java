@@ -9,8 +9,6 @@ import ha.model.Durations;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 
 /**
  * Ends a live migration for lack of progress. Its timeout is a day by default, because 64 GiB of
@@ -25,8 +23,6 @@ public final class MigrationLimit {
 
   /** QEMU slows the guest down in steps, over about 20 passes of the memory that it changes. */
   private static final int MAX_COPIES = 5;
-
-  private static final Duration POLL = Duration.ofSeconds(1);
 
   private final MonoClock clock;
   private final MonoTime started;
@@ -79,25 +75,10 @@ public final class MigrationLimit {
 
   private AgentResult run(Duration timeout, AgentResult.Part migration)
       throws InterruptedException {
-    FutureTask<AgentResult> task = new FutureTask<>(migration::run);
-    Thread worker = Thread.ofPlatform().daemon().name("migration").start(task);
-    try {
-      while (!worker.join(POLL)) {
-        if (advanced.plus(timeout).before(clock.now())) {
-          return new AgentResult.TimedOut(
-              "the migration has made no progress for " + Durations.text(timeout));
-        }
-      }
-      return task.get();
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RuntimeException unchecked) {
-        throw unchecked;
-      }
-      throw new IllegalStateException(e.getCause());
-    } finally {
-      // No other operation may begin while this one can still change the domain.
-      worker.interrupt();
-      worker.join();
-    }
+    return InterruptibleWork.runUnless(
+            () -> advanced.plus(timeout).before(clock.now()), migration::run)
+        .orElseGet(() ->
+            new AgentResult.TimedOut(
+                "the migration has made no progress for " + Durations.text(timeout)));
   }
 }

@@ -10,11 +10,18 @@ import ha.model.vm.MigrationProgress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 
-/** Reports the progress of a live migration, and aborts it on request. It runs on the source. */
+/**
+ * Reports the progress of a live migration, and aborts it on request or if the replication link
+ * fails. It runs on the source.
+ */
 public final class MigrationWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final Duration MAX_REPORT_INTERVAL = Duration.ofSeconds(10);
+
+  /** The reason for a failure after {@link #unlessCutOff} has returned nothing. */
+  public static final String CUT_OFF = "the replication link has failed";
 
   /** The hypervisor's side of a running migration. */
   public interface MemoryTransfer {
@@ -62,6 +69,22 @@ public final class MigrationWatch {
       watcher.join(); // A late abort could hit a later migration.
       forget(call);
     }
+  }
+
+  /**
+   * Runs a request to the target, but ends it if the replication link fails. The guest cannot write
+   * until this migration has a result, and the request may be waiting for the same cable.
+   */
+  public <T> Optional<T> unlessCutOff(Callable<T> request) throws InterruptedException {
+    return isCutOff() ? Optional.empty() : InterruptibleWork.runUnless(this::isCutOff, request);
+  }
+
+  private boolean isCutOff() {
+    return isRequested(MigrationProgress.cutOffAttribute(call.resource()));
+  }
+
+  private boolean isRequested(String attribute) {
+    return cluster.recordedAttribute(attribute).filter(id::equals).isPresent();
   }
 
   public void reportPause(Duration pause) {
@@ -114,8 +137,11 @@ public final class MigrationWatch {
     if (cluster.shutdownDeadline().isPresent()) {
       return Optional.of("canceled, because the guests must shut down now");
     }
-    String name = MigrationProgress.cancelAttribute(call.resource());
-    return cluster.recordedAttribute(name).filter(id::equals).map(_ -> "canceled on request");
+    if (isCutOff()) {
+      return Optional.of("canceled, because " + CUT_OFF);
+    }
+    return Optional.of("canceled on request")
+        .filter(_ -> isRequested(MigrationProgress.cancelAttribute(call.resource())));
   }
 
   private void report(int percent, Optional<Duration> remaining, Optional<Duration> pause) {

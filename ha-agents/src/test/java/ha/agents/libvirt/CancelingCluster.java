@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 /** A cluster that can shut down, or cancel a migration as soon as it reports a remaining time. */
 public final class CancelingCluster implements ClusterView {
   volatile boolean cancelOnProgress;
+  volatile boolean cutOffOnProgress;
   public volatile Optional<MonoTime> shutdown = Optional.empty();
   public volatile ClusterRecord state = ClusterRecord.EMPTY;
   volatile MigrationSettings migration = MigrationSettings.DEFAULT;
@@ -47,8 +48,10 @@ public final class CancelingCluster implements ClusterView {
   public Optional<String> recordedAttribute(String name) {
     ResourceId vm = source.get().of(Operation.MIGRATE_TO).resource();
     return MigrationProgress.of(source.get().attributes, vm)
-        .filter(progress -> cancelOnProgress && progress.remaining().isPresent())
-        .filter(_ -> name.equals(MigrationProgress.cancelAttribute(vm)))
+        .filter(progress -> progress.remaining().isPresent())
+        .filter(_ ->
+            (cancelOnProgress && name.equals(MigrationProgress.cancelAttribute(vm)))
+                || (cutOffOnProgress && name.equals(MigrationProgress.cutOffAttribute(vm))))
         .map(MigrationProgress::id);
   }
 

@@ -434,6 +434,10 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
     assertThat(alice.host.virsh("migrate-getspeed", "web")).isNotEqualTo("1");
     assertThat(alice.host.virsh("migrate-getmaxdowntime", "web")).isEqualTo("300");
     cluster.cancelOnProgress = false;
+    cluster.cutOffOnProgress = true;
+    assertFailed(alice.run(Operation.MIGRATE_TO), "the replication link has failed");
+    cluster.cutOffOnProgress = false;
+    assertRunsOnlyOn(alice);
     intercept("migrate", (command, _) -> killOnceActive(command));
     assertFailed(alice.run(Operation.MIGRATE_TO), "the domain keeps running on this node");
     assertThat(alice.host.virsh("domjobinfo", "web")).contains("None");

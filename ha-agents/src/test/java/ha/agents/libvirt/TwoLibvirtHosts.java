@@ -93,6 +93,7 @@ abstract class TwoLibvirtHosts extends AgentContract {
   protected Calls prepare() throws IOException {
     cluster.shutdown = Optional.empty();
     cluster.state = ClusterRecord.EMPTY;
+    cluster.cutOffOnProgress = false;
     cluster.migration = MigrationSettings.DEFAULT;
     disk = GuestDisk.create(shared.resolve("disk"), true);
     writeXml(UnaryOperator.identity());

@@ -194,7 +194,9 @@ public final class ApiHandler {
 
   private static CallResult serialized(Record answer) {
     try {
-      return CallResult.answered(answer);
+      return answer instanceof ApiError error
+          ? new CallResult.Answered(ApiReply.failed(error))
+          : CallResult.answered(answer);
     } catch (RuntimeException e) {
       return CallResult.bug("writing a " + answer.getClass().getSimpleName(), e);
     }

@@ -66,7 +66,8 @@ public sealed interface CallResult {
    *
    * @param definitions whether they change the configuration; such changes are committed one at a
    *     time
-   * @param answer builds the reply from the progress cursor and the state after the commit
+   * @param answer builds the reply from the progress cursor and the state after the commit; an
+   *     {@link ApiError} is sent as a refusal
    * @param checkedVms if present, the request is evaluated again when this state has changed
    */
   record ToCommit(

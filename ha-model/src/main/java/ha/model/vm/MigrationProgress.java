@@ -30,6 +30,11 @@ public record MigrationProgress(
     return PREFIX + "cancel-" + vm.base();
   }
 
+  /** As {@link #cancelAttribute}, after the volume's two Primaries have lost their connection. */
+  public static String cutOffAttribute(ResourceId vm) {
+    return PREFIX + "cut-off-" + vm.base();
+  }
+
   /** No decision depends on these attributes. */
   public static boolean isAttribute(String name) {
     return name.startsWith(PREFIX);

@@ -1,5 +1,6 @@
 package ha.core.api.replica;
 
+import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.FencePeerAnswer;
 import ha.api.FencePeerAnswer.Word;
@@ -34,9 +35,12 @@ import ha.model.message.Fix;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
+import ha.model.vm.MigrationProgress;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -50,8 +54,11 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
   /** DRBD reconnects every ten seconds, so a briefly unplugged cable causes no fence. */
   private static final Duration CONNECTION = Duration.ofSeconds(12);
 
-  /** Lets a slow host finish or undo a role change, well within the handler's timeout. */
-  private static final Duration ROLE_CHANGE = Duration.ofMinutes(2);
+  /**
+   * The time for ending a live migration, removing the VM's other copy and demoting that replica.
+   * libvirt alone needs 30 s to give up a dead connection. The handler's timeout is much longer.
+   */
+  private static final Duration MIGRATION_END = Duration.ofMinutes(2);
 
   /** Handles a request from DRBD, or from the lock manager if the request names no device. */
   public CallResult handle(FencePeerRequest request) throws Refusal {
@@ -261,12 +268,22 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
           Fix.hactl("status"));
     }
     boolean together = Set.of(Standing.MEMBER, Standing.LEAVING).contains(situation.standing(peer));
-    Duration timeout = mayBeSecondary(resource, peer) ? ROLE_CHANGE : CONNECTION;
+    Optional<ResourceId> vm = Optional.ofNullable(MigrationVolumes.of(definitions).get(resource));
+    Duration timeout = vm.isPresent() ? MIGRATION_END : CONNECTION;
     if (together && request.asking().orElse(timeout).compareTo(timeout) < 0) {
-      throw new Refusal(
-          RequestError.FENCE_PEER_REFUSED,
-          "both replicas are promoted and may still reconnect",
-          Fix.advice("retry; if the replicas do not reconnect, " + peer + " will be fenced"));
+      ApiError retry =
+          ApiError.of(
+              RequestError.FENCE_PEER_REFUSED,
+              vm.isPresent()
+                  ? "both replicas are promoted until the live migration has ended"
+                  : "both replicas are promoted and may still reconnect",
+              Fix.advice(
+                  "retry; if both stay promoted and disconnected, " + peer + " will be fenced"));
+      Optional<LedgerEntry> abort = vm.flatMap(one -> abortMigration(one, node));
+      if (abort.isPresent()) {
+        return new CallResult.ToCommit(List.of(abort.get()), retry);
+      }
+      throw new Refusal(retry);
     }
     OperatorOverride fence = situation.fence(peer, FenceMode.REBOOT);
     return new CallResult.ToCommit(
@@ -276,6 +293,21 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
         wait(
             behind.epoch(),
             "both replicas of " + resource + " are promoted: " + peer + " will be fenced"));
+  }
+
+  /**
+   * Asks the source to end its migration, unless that is already recorded. Only its result shows
+   * which side has the VM. The next plan then removes the other copy, and demotes that replica.
+   */
+  private Optional<LedgerEntry> abortMigration(ResourceId vm, NodeName source) {
+    Map<String, String> attributes =
+        situation.record().attributes().getOrDefault(source, Collections.emptySortedMap());
+    String name = MigrationProgress.cutOffAttribute(vm);
+    return MigrationProgress.of(attributes, vm)
+        .filter(running -> running.isRunning() && !running.id().equals(attributes.get(name)))
+        .map(running ->
+            new LedgerEntry.AttributeChanged(
+                situation.at(), source, name, Optional.of(running.id()), LedgerEntry.CLUSTER));
   }
 
   /**
@@ -354,17 +386,6 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
           case STOPPED, STARTED, UNPROMOTED -> false;
         };
     return promoted || report.inFlight().stream().anyMatch(f -> is("promote", f, resource));
-  }
-
-  /**
-   * Whether a role change for a live migration has no clear result yet. A fence would stop the
-   * node's other VMs, and is needless if the replica turns out to be Secondary.
-   */
-  private boolean mayBeSecondary(ResourceId resource, NodeName node) {
-    NodeReport report = situation.reports().getOrDefault(node, NodeReport.EMPTY);
-    return MigrationVolumes.of(definitions).containsKey(resource)
-        && (InstanceStates.of(report, resource.base()) != ResourceStatus.State.PROMOTED
-            || report.inFlight().stream().anyMatch(f -> is("demote", f, resource)));
   }
 
   /** The operation history of a member's replica. */
