@@ -85,9 +85,6 @@ record Arguments(
         default -> throw new IllegalArgumentException("unknown argument " + arg);
       }
     }
-    if (witness && kind == RunKind.VMS) {
-      throw new IllegalArgumentException("--vms cannot be combined with --witness");
-    }
     return new Arguments(
         seeds,
         from,

@@ -1,6 +1,7 @@
 package ha.simulation;
 
 import ha.api.Order;
+import ha.model.ResourceId;
 import ha.model.key.Spelling;
 import ha.simulation.cluster.VolumeWorkload;
 import ha.simulation.fault.Injector;
@@ -10,7 +11,10 @@ import ha.simulation.world.MachinePower;
 import ha.simulation.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,6 +34,10 @@ final class PairComparison {
 
   /** Failures that are at most this many seconds apart count as simultaneous. */
   private static final int TOGETHER = 8;
+
+  private static final List<VolumeWorkload> WORKLOADS =
+      List.of(VolumeWorkload.VM, VolumeWorkload.SECOND_VM);
+  private static final List<String> VMS = WORKLOADS.stream().map(VolumeWorkload::user).toList();
 
   private enum Step {
     DIES,
@@ -67,8 +75,8 @@ final class PairComparison {
                 AddedDevice.FENCE_DISK,
                 AddedDevice.OUTLET));
     story.add(added.name());
-    plain = new TwoServers(AddedDevice.NONE, "", List.of(VolumeWorkload.VM), seed, variant, traced);
-    extended = new TwoServers(added, "", List.of(VolumeWorkload.VM), seed, variant, traced);
+    plain = new TwoServers(AddedDevice.NONE, "", WORKLOADS, seed, variant, traced);
+    extended = new TwoServers(added, "", WORKLOADS, seed, variant, traced);
   }
 
   Run run() {
@@ -97,8 +105,8 @@ final class PairComparison {
   }
 
   private void disturbDevice() {
-    plain.stopped = false;
-    extended.stopped = false;
+    plain.stoppedVms.clear();
+    extended.stoppedVms.clear();
     if (dice.chance(0.5)) {
       return;
     }
@@ -114,57 +122,98 @@ final class PairComparison {
     pass(works ? TOGETHER + dice.below(10) : 0);
   }
 
-  private void play(Step step, boolean onActive) {
-    if (extended.writers().isEmpty()) {
-      report("the VM does not write");
+  private void play(Step step, boolean onFirst) {
+    if (!allWrite(extended)) {
+      report("a VM does not write");
       return;
     }
-    note(step + (onActive ? " of the active server" : " of the idle server"));
+    note(step + (onFirst ? " of web's server" : " of the other server"));
     extended.world.counters().count(Injector.COUNTER_PREFIX + Spelling.of(step));
-    Machine active = extended.writers().getFirst();
+    Map<String, Machine> hosts = new HashMap<>();
+    VMS.forEach(vm -> hosts.put(vm, extended.writers(vm).getFirst()));
+    if (new HashSet<>(hosts.values()).size() > 1) {
+      extended.world.counters().count("faults with VMs on both servers");
+    }
     Duration span = dice.millis(200, 1500);
     for (TwoServers pair : List.of(plain, extended)) {
       pair.writers().stream()
           .findFirst()
-          .ifPresent(writer -> inject(pair, step, onActive ? writer : pair.peerOf(writer), span));
+          .ifPresent(writer -> inject(pair, step, onFirst ? writer : pair.peerOf(writer), span));
     }
     split |= step == Step.SPLIT;
     pass(WATCHDOG);
-    for (int second = WATCHDOG;
-        second < (plain.writers().isEmpty() ? PLAIN_REACTION : REACTION)
-            && (plain.writers().isEmpty() || extended.writers().isEmpty());
-        second++) {
+    for (int second = WATCHDOG; second < timeLimit(); second++) {
       pass(1);
     }
-    if (!plain.writers().isEmpty() && extended.writers().isEmpty()) {
-      report("the VM does not write");
-    } else if (!plain.stopped
-        && !plain.writers().isEmpty()
-        && extended.stopped
-        && !isFailoverOfIsolatedServer(active)) {
-      report("the VM was stopped");
-    }
-    if (plain.writers().isEmpty() || !shape(plain).equals(shape(extended))) {
+    hosts.forEach(this::compare);
+    if (!allWrite(plain) || !shape(plain).equals(shape(extended))) {
       note("repair");
       repair(plain);
       repair(extended);
+      spread();
+    }
+  }
+
+  /** In seconds since the fault; 0 if nothing is left to wait for. */
+  private int timeLimit() {
+    if (VMS.stream().anyMatch(this::isDownOnlyWithDevice)) {
+      return REACTION;
+    }
+    return allWrite(plain) ? 0 : PLAIN_REACTION;
+  }
+
+  private boolean isDownOnlyWithDevice(String vm) {
+    return !plain.writers(vm).isEmpty() && extended.writers(vm).isEmpty();
+  }
+
+  private static boolean allWrite(TwoServers pair) {
+    return VMS.stream().noneMatch(vm -> pair.writers(vm).isEmpty());
+  }
+
+  private void compare(String vm, Machine formerHost) {
+    if (isDownOnlyWithDevice(vm)) {
+      report(vm + " does not write");
+    } else if (!plain.stoppedVms.contains(vm)
+        && !plain.writers(vm).isEmpty()
+        && extended.stoppedVms.contains(vm)
+        && !isFailoverOfIsolatedServer(vm, formerHost)) {
+      report(vm + " was stopped");
     }
   }
 
   /** The added device has fenced a server that was cut off, which is its purpose. */
-  private boolean isFailoverOfIsolatedServer(Machine active) {
+  private boolean isFailoverOfIsolatedServer(String vm, Machine formerHost) {
     return split
-        && !extended.writers().contains(active)
-        && !extended.peerOf(active).bmc().answers(active);
+        && !extended.writers(vm).contains(formerHost)
+        && !extended.peerOf(formerHost).bmc().answers(formerHost);
+  }
+
+  /** The owner spreads the VMs over both servers again. */
+  private void spread() {
+    for (TwoServers pair : List.of(plain, extended)) {
+      String second = VMS.getLast();
+      for (Machine shared :
+          pair.writers().stream().filter(pair.writers(second)::contains).toList()) {
+        Machine empty = pair.peerOf(shared);
+        pair.send(
+            empty,
+            new Order.MigrateOrder(
+                new ResourceId(second), Optional.of(empty.name()), Optional.empty(), ""));
+        pair.pass(2 * TOGETHER);
+      }
+    }
   }
 
   /** Later faults are comparable only if the same parts work in both clusters. */
   private static List<Boolean> shape(TwoServers pair) {
     return pair.writers().stream()
-        .flatMap(active -> {
-          Machine idle = pair.peerOf(active);
+        .flatMap(first -> {
+          Machine other = pair.peerOf(first);
           return Stream.of(
-              idle.isPowered(), idle.bmc().answers(active), active.bmc().answers(idle));
+              other.isPowered(),
+              other.bmc().answers(first),
+              first.bmc().answers(other),
+              pair.writers(VMS.getLast()).contains(other));
         })
         .toList();
   }
@@ -210,8 +259,10 @@ final class PairComparison {
   private static void force(TwoServers pair, Machine off) {
     Machine last = pair.peerOf(off);
     boolean current =
-        pair.writers().contains(last)
-            || pair.world.volumes().getFirst().servers().getFirst().replica().isInSync();
+        pair.world.volumes().stream()
+            .allMatch(volume ->
+                pair.writers(volume.user()).contains(last)
+                    || volume.servers().getFirst().replica().isInSync());
     pair.loseMains(off);
     if (!current) {
       return; // The owner does not accept a loss.

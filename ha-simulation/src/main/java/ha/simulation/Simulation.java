@@ -156,11 +156,12 @@ final class Simulation {
         order.kind() != RunKind.SERVICES && order.nodes() == 0
             ? all.pick(List.of(2, 2, 3))
             : order.nodes();
-    if (order.witness()) {
-      return BlueprintWriter.withWitness(all.split());
+    if (order.kind() == RunKind.VMS) {
+      return BlueprintWriter.forVms(
+          all.split(), nodes, order.witness(), /* uplinks= */ order.seed() % 8 == 3);
     }
-    return order.kind() == RunKind.VMS
-        ? BlueprintWriter.forVms(all.split(), nodes, /* uplinks= */ order.seed() % 8 == 3)
+    return order.witness()
+        ? BlueprintWriter.withWitness(all.split())
         : BlueprintWriter.write(all.split(), nodes);
   }
 
@@ -246,7 +247,7 @@ final class Simulation {
   private void run(VolumeRun steps) {
     pacer.require(LIVENESS, "the boot", steady(health::whyNotWell));
     if (!pacer.isStopped()) {
-      steps.create();
+      steps.create(/* oneHost= */ seed % 5 == 1);
     }
     if (kind == RunKind.VMS) {
       HealthyVmRule.install(world, verdict);

@@ -20,19 +20,19 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
-/**
- * Two simulated servers with VMs on DRBD and the default timeouts, as the first guest sees them.
- */
+/** Two simulated servers with VMs on DRBD and the default timeouts, as the guests see them. */
 class TwoServers implements AutoCloseable {
   final World world;
   final Pacer pacer;
   final Operators operators;
   final AddedDevice added;
 
-  /** Whether the VM has been stopped since this was last cleared. */
+  /** Whether the first VM has been stopped since this was last cleared. */
   boolean stopped;
+
+  /** The same for all VMs, by name. */
+  final Set<String> stoppedVms = new HashSet<>();
 
   private final Set<Machine> unplugged = new HashSet<>();
   private boolean deviceWorks = true;
@@ -84,17 +84,25 @@ class TwoServers implements AutoCloseable {
   void pass(double seconds) {
     for (int tenths = 0; tenths < seconds * 10; tenths++) {
       pacer.advance(Duration.ofMillis(100));
-      stopped |= copies().findAny().isEmpty();
+      for (SimulatedVolume volume : world.volumes()) {
+        if (volume.servers().stream().noneMatch(ReplicaServer::isOpen)) {
+          stoppedVms.add(volume.user());
+          stopped |= volume == world.volumes().getFirst();
+        }
+      }
     }
   }
 
-  private Stream<ReplicaServer> copies() {
-    return world.volumes().getFirst().servers().stream().filter(ReplicaServer::isOpen);
+  /** The servers on which the first guest can write now. */
+  List<Machine> writers() {
+    return writers(world.volumes().getFirst().user());
   }
 
-  /** The servers on which the guest can write now. */
-  List<Machine> writers() {
-    return copies()
+  List<Machine> writers(String vm) {
+    return world.volumes().stream()
+        .filter(volume -> volume.user().equals(vm))
+        .flatMap(volume -> volume.servers().stream())
+        .filter(ReplicaServer::isOpen)
         .filter(copy -> copy.isRunning() && copy.replica().read().isPresent())
         .map(ReplicaServer::machine)
         .toList();

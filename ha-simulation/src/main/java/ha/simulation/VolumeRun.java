@@ -2,6 +2,7 @@ package ha.simulation;
 
 import ha.api.Endpoints;
 import ha.core.call.ApiCall;
+import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.job.JobState;
 import ha.model.json.Json;
@@ -23,17 +24,22 @@ record VolumeRun(
     World world, Pacer pacer, Operators operators, List<VolumeWorkload> workloads, Dice dice) {
   /** Runs the product's job in a healthy cluster. Its revisions are the targets of rollbacks. */
   void create() {
+    create(false);
+  }
+
+  /** With {@code oneHost}, the other server stays empty, as it is after a failover. */
+  void create(boolean oneHost) {
     for (int i = 0; i < workloads.size() && !pacer.isStopped(); i++) {
-      create(workloads.get(i), i);
+      create(workloads.get(i), i, oneHost && i > 0 && world.format() >= Formats.FIRST_SERVER);
     }
   }
 
-  private void create(VolumeWorkload workload, int earlier) {
+  private void create(VolumeWorkload workload, int earlier, boolean onFirstHost) {
     ServiceCheck health = new ServiceCheck(world);
     SimulatedDaemon leader = health.leader().orElseThrow();
     List<NodeName> hosts = health.hosts().stream().map(Machine::name).toList();
-    String job =
-        Json.text(workload.job(hosts.subList(hosts.size() - 2, hosts.size()), world.format()));
+    List<NodeName> pair = hosts.subList(hosts.size() - 2, hosts.size());
+    String job = Json.text(onFirstHost ? workload.jobOnFirstHost(pair) : workload.job(pair));
     leader.call(
         ApiCall.to(Endpoints.SUBMIT_JOB, job, "root@" + health.hosts().getFirst()),
         reply -> {

@@ -20,7 +20,7 @@ final class ConcurrentJobsTest {
     cluster.world.machines().forEach(host -> host.setDiskDelay(Duration.ofSeconds(1)));
     List<ApiReply> replies = new ArrayList<>();
     for (VolumeWorkload vm : List.of(VolumeWorkload.VM, VolumeWorkload.SECOND_VM)) {
-      String job = Json.text(vm.job(cluster.world.blueprint().nodes(), cluster.world.format()));
+      String job = Json.text(vm.job(cluster.world.blueprint().nodes()));
       cluster.leader().call(ApiCall.to(Endpoints.SUBMIT_JOB, job, "root@alice"), replies::add);
     }
     cluster.await("both replies", () -> replies.size() == 2);

@@ -13,6 +13,7 @@ import ha.simulation.fault.Fault.Kind;
 import ha.simulation.oracle.Violation;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedVolume;
+import ha.simulation.world.Trouble;
 import ha.simulation.world.Weakness;
 import ha.simulation.world.World;
 import ha.testing.Slow;
@@ -186,7 +187,6 @@ final class HealthyVmTest {
             14_102, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
   }
 
-  /** The node has no VM, because a link failure between two primaries would need a fence. */
   @ParameterizedTest
   @ValueSource(ints = {5, 20})
   void slowToolsAndALinkFailureDuringAStandbyFenceNoHost(int second) {
@@ -199,10 +199,16 @@ final class HealthyVmTest {
     assertThat(run.counters().of("fenced")).isZero();
   }
 
-  @ParameterizedTest(name = "{0} primaries, link cut for {1} s, {2} fences")
-  @CsvSource({"2, 13, 1, false", "2, 13, 2, true", "2, 11, 1, true", "1, 13, 1, true"})
-  void onlyTwoDisconnectedPrimariesJustifyAFence(
-      int primaries, int seconds, int fences, boolean reported) {
+  @ParameterizedTest(name = "{0} primaries, link cut for {1} s, abort hangs: {2}, {3} fences")
+  @CsvSource({
+    "2, 121, true, 1, false",
+    "2, 121, true, 2, true",
+    "2, 119, true, 1, true",
+    "2, 121, false, 1, true",
+    "1, 121, false, 1, true"
+  })
+  void onlyTwoPrimariesThatCannotBeDemotedJustifyAFence(
+      int primaries, int seconds, boolean abortHangs, int fences, boolean reported) {
     Simulation simulation = new Simulation(order(1, Variant.SOUND));
     World world = simulation.world();
     Pacer pacer = simulation.pacer();
@@ -225,12 +231,17 @@ final class HealthyVmTest {
                     .findFirst()
                     .map(server -> server + " is not Primary"));
       }
+      if (abortHangs) {
+        host.trouble().set(Trouble.Kind.SWITCHOVER_HANGS, "", Long.MAX_VALUE);
+        pacer.advance(Duration.ofSeconds(1));
+      }
       // Maintenance mode keeps the roles as they are.
       send(
           host,
           new Order.MaintenanceOrder(
               Optional.empty(), Optional.empty(), true, Optional.empty(), ""));
-      volume.cut(Duration.ofMinutes(1));
+      pacer.advance(Duration.ofSeconds(abortHangs ? 0 : 10)); // The transfer ends.
+      volume.cut(Duration.ofMinutes(5));
       pacer.advance(Duration.ofSeconds(seconds));
       assertThat(pacer.verdict().violation()).isEmpty();
 

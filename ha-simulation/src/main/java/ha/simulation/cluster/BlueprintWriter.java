@@ -28,6 +28,7 @@ public final class BlueprintWriter {
   static final List<String> SHORT_DELAYS = List.of("2s", "5s");
 
   private static final String BMC = "%s-bmc";
+  private static final String WITNESS = "  carol: {links: [10.0.0.3], kind: witness}";
 
   private final StringBuilder text = new StringBuilder();
   private final List<Need> needs = new ArrayList<>();
@@ -59,7 +60,7 @@ public final class BlueprintWriter {
   }
 
   /** A cluster for runs with several VMs. Most have rare heartbeats, which make a run cheap. */
-  public static Blueprint forVms(Dice dice, int size, boolean uplinks) {
+  public static Blueprint forVms(Dice dice, int size, boolean witness, boolean uplinks) {
     List<String> options = new ArrayList<>(TIMES.get(dice.chance(0.1) ? 2 : 3));
     if (dice.chance(0.35)) {
       options.addAll(List.of("evacuation: true", "hardware-interval: 2s", "evacuation-delay: 5s"));
@@ -70,7 +71,10 @@ public final class BlueprintWriter {
     if (uplinks) {
       options.add("uplink-delay: 3s");
     }
-    String yaml = timed(dice, size, options).yaml();
+    String yaml = timed(dice, witness ? 2 : size, options).yaml();
+    if (witness) {
+      yaml = yaml.replace("\nnodes:\n", "\nnodes:\n" + WITNESS + "\n");
+    }
     return Blueprint.of(
         yaml.replace("votes: 1", "votes: 1, utilization: {memory: 16384}"),
         List.of(),
@@ -112,7 +116,7 @@ public final class BlueprintWriter {
     cluster(times, defaultDelay ? List.of() : SHORT_DELAYS);
     line("nodes:");
     if (witness) {
-      line("  carol: {links: [10.0.0.3], kind: witness}");
+      line(WITNESS);
     }
     members(nodes, levels);
     if (dice.chance(resets ? 0.6 : 0.1)) {

@@ -4,7 +4,6 @@ import ha.api.job.HostInventory;
 import ha.api.job.JobMessages;
 import ha.api.job.VmHost;
 import ha.api.job.VolumeRequest;
-import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.vm.DiskImage;
@@ -61,15 +60,17 @@ public enum VolumeWorkload {
         cluster.hardware());
   }
 
-  /**
-   * The job for two KVM hosts with a blank disk each. All VMs start on the same host, because the
-   * scripted faults rely on one busy and one idle host.
-   */
-  public JobMessages.JobSubmission job(List<NodeName> pair, int format) {
-    Map<String, String> settings =
-        this != VM && format >= Formats.FIRST_SERVER
-            ? Map.of(VmSpec.START_ON, pair.getFirst().value())
-            : Map.of();
+  /** The job for two KVM hosts with a blank disk each. The product chooses a VM's host. */
+  public JobMessages.JobSubmission job(List<NodeName> pair) {
+    return job(pair, Map.of());
+  }
+
+  /** As {@link #job(List)}, but a VM starts on the first host. */
+  public JobMessages.JobSubmission jobOnFirstHost(List<NodeName> pair) {
+    return job(pair, Map.of(VmSpec.START_ON, pair.getFirst().value()));
+  }
+
+  private JobMessages.JobSubmission job(List<NodeName> pair, Map<String, String> settings) {
     VolumeRequest.StorageTarget disks =
         new VolumeRequest.StorageTarget(
             pair, Optional.empty(), new TreeMap<>(Map.of("*", "/dev/sdb")), Optional.empty());

@@ -101,7 +101,7 @@ public final class Injector {
         replica.failDisk();
         after(fault.span(), replica::returnDisk);
       }
-      case REPLICATION_CUT -> world.volumes().forEach(volume -> volume.cut(fault.span()));
+      case REPLICATION_CUT -> new ReplicationCut(world, fault).inject();
       case REPLICA_HOST_DIES -> replicaHostDies(fault);
       default -> injectLocal(fault, a);
     }

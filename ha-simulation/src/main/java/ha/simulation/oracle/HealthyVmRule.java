@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Rule S16: the cluster stops a running VM only for a reason that the section "When the cluster
@@ -36,8 +37,8 @@ public final class HealthyVmRule implements GuestObserver {
   /** The longest time from a missed heartbeat to the power-off. */
   private static final Duration FENCING = Duration.ofSeconds(30);
 
-  /** The time that two disconnected primaries get to reconnect before one is fenced (rule S1). */
-  private static final Duration RECONNECT = Duration.ofSeconds(12);
+  /** The time for ending a migration whose two Primaries are disconnected (rules S1 and S8). */
+  private static final Duration MIGRATION_END = Duration.ofMinutes(2);
 
   /** Leaves a part of the default {@code restart-grace} for rejoining. */
   private static final Duration PROMPT_RESTART = Duration.ofSeconds(12);
@@ -76,7 +77,7 @@ public final class HealthyVmRule implements GuestObserver {
   private final Map<HostedCopy, Optional<StopReason>> orderedStops = new HashMap<>();
   private final Map<SimulatedDaemon, Map<String, Integer>> shutdowns = new HashMap<>();
   private final Map<Machine, Duration> mayBeFencedUntil = new HashMap<>();
-  private final Map<SimulatedVolume, Duration> reconnectDeadlines = new HashMap<>();
+  private final Map<SimulatedVolume, Duration> demotionDeadlines = new HashMap<>();
   private final Map<SimulatedVolume, Duration> needsFenceUntil = new HashMap<>();
   private final Set<SimulatedVolume> fencedSinceLinkFailure = new HashSet<>();
   private final Map<Machine, List<Duration>> crashesCountUntil = new HashMap<>();
@@ -102,15 +103,23 @@ public final class HealthyVmRule implements GuestObserver {
 
   private void notePrimaries(SimulatedVolume volume) {
     if (!volume.link().hasDisconnectedPrimaries()) {
-      reconnectDeadlines.remove(volume);
+      demotionDeadlines.remove(volume);
       fencedSinceLinkFailure.remove(volume);
     } else if (!fencedSinceLinkFailure.contains(volume)
-        && isOver(reconnectDeadlines.computeIfAbsent(volume, _ -> after(RECONNECT)))) {
+        && isOver(demotionDeadlines.computeIfAbsent(volume, _ -> after(MIGRATION_END)))
+        && isUnconfirmed(volume)) {
       needsFenceUntil.put(volume, after(FENCING));
     }
   }
 
-  /** Two disconnected primaries justify one fence of one of their hosts. */
+  /** Whether the cluster has tried an abort, a stop or a demotion, and has no confirmation. */
+  private boolean isUnconfirmed(SimulatedVolume volume) {
+    return Stream.concat(running.keySet().stream(), doubts.keySet().stream())
+        .map(HostedCopy::resource)
+        .anyMatch(name -> name.equals(volume.user()) || name.equals(volume.name().value()));
+  }
+
+  /** Two disconnected primaries that cannot be demoted justify one fence of one of their hosts. */
   private boolean useFencePermit(Machine host) {
     needsFenceUntil.values().removeIf(this::isOver);
     needsFenceUntil.keySet().stream()
@@ -276,6 +285,9 @@ public final class HealthyVmRule implements GuestObserver {
           verdict.report("S16", "the healthy host " + host + " is fenced with " + volume.user());
         }
       }
+    }
+    if (!justified) {
+      verdict.report("S8", "the healthy member " + host + " is fenced");
     }
   }
 

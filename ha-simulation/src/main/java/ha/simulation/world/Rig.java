@@ -23,9 +23,11 @@ final class Rig {
     final PlannedAction.Operation action;
     final long power = machine.powerNumber();
     final long targetPower;
+    final StalledTransfer transfer;
 
     Run(PlannedAction.Operation action) {
       this.action = action;
+      this.transfer = new StalledTransfer(world, machine, action, dice);
       this.targetPower =
           action.migrationTarget().map(t -> world.machine(t).powerNumber()).orElse(0L);
     }
@@ -83,8 +85,14 @@ final class Rig {
       world.timeline().after(more, () -> end(run, hangs, whenDone));
       return;
     }
+    boolean stalled = run.action.operation().equals("migrate_to") && run.transfer.isStalled();
+    if (stalled && !run.transfer.hasFailed()) {
+      world.timeline().after(StalledTransfer.POLL, () -> end(run, hangs, whenDone));
+      return;
+    }
     running.remove(run);
-    Outcome outcome = hangs ? broken(run) : finish(run);
+    run.transfer.end();
+    Outcome outcome = stalled ? Outcome.FAILED : hangs ? broken(run) : finish(run);
     world.observer().operationEnded(machine, run.action, outcome);
     world.observer().activityChanged(Blueprint.service(run.action));
     whenDone.accept(reported(run.action, outcome));

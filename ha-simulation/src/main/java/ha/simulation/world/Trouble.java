@@ -26,6 +26,8 @@ public final class Trouble {
     MIGRATION_FAILS,
     /** Every migration fails, and the VM stays on the source. */
     UNMIGRATABLE,
+    /** QEMU flushes its disk for the switchover, so it cannot abort while the volume is frozen. */
+    SWITCHOVER_HANGS,
     /** Each DRBD command takes up to 25 s. */
     SLOW_TOOLS,
     FAN_FAILS,
