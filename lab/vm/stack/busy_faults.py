@@ -49,9 +49,9 @@ def create_vms(run: Run, vms: tuple[str, ...]) -> None:
     lab.wait("all VMs write", lambda: all(writes(vm) for vm in vms), PATIENCE)
 
 
-def spread(run: Run) -> None:
+def spread(run: Run, vms: tuple[str, ...] = VMS) -> None:
     """Migrates one VM if all are on one host. The guest must keep running."""
-    if len({records.latest(vm).node for vm in VMS}) == 1:
+    if len({records.latest(vm).node for vm in vms}) == 1:
         before = records.latest("mail")
         target = layout.other(before.node)
         hactl(run, run.lab.alice, f"migrate mail --to {target} --yes --timeout 10min")

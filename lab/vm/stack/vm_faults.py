@@ -113,17 +113,18 @@ def kvm_lose_target(run: Run) -> None:
 
 
 def kvm_lose_link(run: Run) -> None:
-    """The replication link is cut during a KVM migration. The target is fenced, and the guest keeps running."""
+    """The replication link is cut during a KVM migration. No host is fenced, and the guest keeps running."""
     source, target = prepare(run)
     boot = records.latest(VM).boot
     start_slow_migration(run, source, target)
     process = target.pid()
     run.act("the direct cable is cut")
     run.lab.cut_direct()
-    run.lab.wait(f"{target.name} is fenced", lambda: target.pid() != process, PATIENCE)
-    run.say(f"{target.name} is fenced")
+    cut = time.monotonic()
+    run.lab.wait(f"{VM} writes again", lambda: writes(VM, source.name, cut + 15), PATIENCE)
     run.lab.mend()
-    is_up_again(run, target.name)
+    if target.pid() != process:
+        raise LabError(f"{target.name} was fenced")
     finish(run, boot, restarted=False)
 
 
