@@ -133,6 +133,13 @@ public record ClusterStatus(
     return problems.stream().filter(problem -> problem.severity() == Severity.ERROR).toList();
   }
 
+  /** Whether an online node runs an older daemon than another one, or than it has installed. */
+  public boolean midUpgrade() {
+    List<NodeStatus> online = nodes.stream().filter(n -> n.standing() == Standing.MEMBER).toList();
+    return online.stream().anyMatch(node -> node.installed().isPresent())
+        || online.stream().map(NodeStatus::version).distinct().count() > 1;
+  }
+
   /**
    * The state of the quorum.
    *
@@ -142,6 +149,8 @@ public record ClusterStatus(
    * @param total the votes of all nodes
    * @param reason one sentence that explains the state
    * @param takeover present without quorum, if {@code takeover-window} applies to a volume
+   * @param tieBreakerSuspended whether two servers currently do without their witness or fence
+   *     disk; absent from older daemons
    */
   public record QuorumStatus(
       boolean held,
@@ -150,10 +159,16 @@ public record ClusterStatus(
       int total,
       String reason,
       Optional<Waiting> waiting,
-      Optional<TakeoverStatus> takeover) {
+      Optional<TakeoverStatus> takeover,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> tieBreakerSuspended) {
     public QuorumStatus(
         boolean held, int votes, int needed, int total, String reason, Optional<Waiting> waiting) {
-      this(held, votes, needed, total, reason, waiting, Optional.empty());
+      this(held, votes, needed, total, reason, waiting, Optional.empty(), Optional.empty());
+    }
+
+    /** True only if the daemon reports a suspension. */
+    public boolean suspendsTieBreaker() {
+      return tieBreakerSuspended.orElse(false);
     }
   }
 
@@ -165,15 +180,26 @@ public record ClusterStatus(
    * @param text what is waited for, one sentence
    * @param wayOut how to end the wait if the nodes do not appear
    * @param problem the same information with its code and typed fixes; absent from older daemons
+   * @param lostPeer the other one of two servers, if this node has lost it and is going to fence it
    */
   public record Waiting(
       List<NodeName> nodes,
       Instant since,
       String text,
       String wayOut,
-      Optional<StatusProblem> problem) {
+      Optional<StatusProblem> problem,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<NodeName> lostPeer) {
     public Waiting {
       nodes = List.copyOf(nodes);
+    }
+
+    public Waiting(
+        List<NodeName> nodes,
+        Instant since,
+        String text,
+        String wayOut,
+        Optional<StatusProblem> problem) {
+      this(nodes, since, text, wayOut, problem, Optional.empty());
     }
 
     /** How to end the wait: alternatives, the best one first. */

@@ -64,14 +64,50 @@ final class QuorumText {
     int votes = (int) view.electorate().votesOf(together);
     boolean two = view.electorate().voters().size() == 2;
     int needed = view.mayAct() && (two || 2 * votes <= total) ? votes : total / 2 + 1;
+    Optional<Boolean> suspended = Optional.of(view.tieBreakerSuspended());
     if (!view.mayAct()) {
       StatusProblem problem =
           problem(view, missing, age, diagnosis).withTimes(Optional.of(since), Optional.empty());
       Waiting waiting =
-          new Waiting(missing, since, problem.text(), problem.remedy(), Optional.of(problem));
-      return new QuorumStatus(false, votes, needed, total, problem.text(), Optional.of(waiting));
+          new Waiting(
+              missing,
+              since,
+              problem.text(),
+              problem.remedy(),
+              Optional.of(problem),
+              lostPeer(view, diagnosis));
+      return new QuorumStatus(
+          false,
+          votes,
+          needed,
+          total,
+          problem.text(),
+          Optional.of(waiting),
+          Optional.empty(),
+          suspended);
     }
-    return new QuorumStatus(true, votes, needed, total, reason(view, two), Optional.empty());
+    return new QuorumStatus(
+        true,
+        votes,
+        needed,
+        total,
+        reason(view, two),
+        Optional.empty(),
+        Optional.empty(),
+        suspended);
+  }
+
+  /** A node that has just booted has lost no peer, and may have old data. */
+  private static Optional<NodeName> lostPeer(AgreementView view, LinkDiagnosis diagnosis) {
+    WaitReason reason = view.waitReason().orElseThrow();
+    Optional<NodeName> peer = Optional.empty();
+    if (reason instanceof WaitReason.PeerRestarting restarting) {
+      peer = Optional.of(restarting.peer());
+    } else if (reason instanceof WaitReason.PeerUnconfirmed lost
+        && lost.failure().filter(failure -> failure.device().isEmpty()).isEmpty()) {
+      peer = Optional.of(lost.peer());
+    }
+    return peer.filter(node -> view.diskTrouble().isEmpty() && diagnosis.obstacle(node).isEmpty());
   }
 
   private static String reason(AgreementView view, boolean two) {

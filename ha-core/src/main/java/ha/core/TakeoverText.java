@@ -42,7 +42,13 @@ record TakeoverText(NodeName self, Controller controller, Instant wall) {
                             .map(s ->
                                 problem(p, s).withTimes(Optional.of(former.since()), s.resumes()))))
             .map(p ->
-                new Waiting(former.nodes(), former.since(), p.text(), p.remedy(), Optional.of(p)))
+                new Waiting(
+                    former.nodes(),
+                    former.since(),
+                    p.text(),
+                    p.remedy(),
+                    Optional.of(p),
+                    former.lostPeer()))
             .orElse(former);
     return new QuorumStatus(
         false,
@@ -51,7 +57,8 @@ record TakeoverText(NodeName self, Controller controller, Instant wall) {
         quorum.total(),
         waiting.text(),
         Optional.of(waiting),
-        status);
+        status,
+        quorum.tieBreakerSuspended());
   }
 
   /** In maintenance mode, no monitor reports that DRBD waits for the fence. */

@@ -506,6 +506,7 @@ public final class Agreement {
         acts ? Optional.empty() : Optional.of(announcer.waitReason()),
         peers,
         isWitness(state.self) ? state.tieBreaker.configured() : state.electorate(),
+        state.log.tailMembership().suspendsTieBreaker(),
         state.log.last(),
         state.log.commit(),
         state.log.commit() - state.log.base().position().index(),

@@ -20,6 +20,7 @@ import java.util.SortedMap;
  * @param build this daemon's version and the cluster's format
  * @param waitsFor why the node may not act, for logging; empty if it may
  * @param waitReason the typed form of {@code waitsFor}
+ * @param tieBreakerSuspended whether the latest log entries suspend the witness or fence disk
  * @param last the position of the last log entry, committed or not
  * @param entriesSinceSnapshot how many committed entries a snapshot would replace
  * @param diskTrouble why the disk cannot be written; empty if it can
@@ -38,6 +39,7 @@ public record AgreementView(
     Optional<WaitReason> waitReason,
     List<PeerView> peers,
     Electorate electorate,
+    boolean tieBreakerSuspended,
     Position last,
     long commit,
     long entriesSinceSnapshot,

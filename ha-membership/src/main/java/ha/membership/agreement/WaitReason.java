@@ -5,7 +5,7 @@ import ha.model.Phrases;
 import java.util.List;
 import java.util.Optional;
 
-/** Why a node does not propose a term. It is only reported; no decision depends on the kind. */
+/** Why a node does not propose a term. The agreement itself decides nothing by the kind. */
 public sealed interface WaitReason {
   /** The reason as a log message. */
   String text();

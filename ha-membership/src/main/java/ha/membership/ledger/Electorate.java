@@ -45,11 +45,9 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
     return new Electorate(voters);
   }
 
-  /**
-   * The voters of a status that reports this total, which omits the vote of a suspended witness.
-   */
-  public Electorate withTotal(long reported) {
-    return reported < votesOfAll() ? withoutWitnessVote() : this;
+  /** The current voters: a suspended witness has no vote. */
+  public Electorate voting(boolean tieBreakerSuspended) {
+    return tieBreakerSuspended ? withoutWitnessVote() : this;
   }
 
   /**

@@ -108,7 +108,7 @@ public record MembershipRecord(
 
   /** The electorate with the votes that count in this state. */
   public Optional<Electorate> voting() {
-    return suspendsTieBreaker() ? electorate.map(Electorate::withoutWitnessVote) : electorate;
+    return electorate.map(all -> all.voting(suspendsTieBreaker()));
   }
 
   /** The cluster's format (protocol version). */

@@ -91,8 +91,7 @@ public record PredictionFacts(
 
   /** The daemons may then lack rules that are on by default in this version. */
   boolean isUpgrading() {
-    return online().anyMatch(node -> node.installed().isPresent())
-        || online().map(NodeStatus::version).distinct().count() > 1;
+    return status.midUpgrade();
   }
 
   List<Primitive> vms() {
@@ -137,15 +136,20 @@ public record PredictionFacts(
   }
 
   private Electorate voters() {
-    return Electorate.of(definitions).withTotal(status.quorum().total());
+    return Electorate.of(definitions).voting(isTieBreakerSuspended());
   }
 
   boolean isTieBreakerSuspended() {
-    return !voters().equals(Electorate.of(definitions))
-        || (PairTopology.canSuspendTieBreaker(definitions)
-            && definitions.witnesses().isEmpty()
-            && servers()
-                .anyMatch(node -> FenceDiskAccess.UNREADABLE.isIn(attributesOf(node.name()))));
+    return status.quorum().tieBreakerSuspended().orElseGet(this::seemsSuspendedInOlderDaemon);
+  }
+
+  /** Version 1.1.0 omits the vote of a suspended witness, and suspends an unreadable disk. */
+  private boolean seemsSuspendedInOlderDaemon() {
+    if (!definitions.witnesses().isEmpty()) {
+      return status.quorum().total() < Electorate.of(definitions).votesOfAll();
+    }
+    return PairTopology.canSuspendTieBreaker(definitions)
+        && servers().anyMatch(node -> FenceDiskAccess.UNREADABLE.isIn(attributesOf(node.name())));
   }
 
   PairTopology.Fallback toleratedFallback() {

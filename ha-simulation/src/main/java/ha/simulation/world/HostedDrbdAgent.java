@@ -71,7 +71,7 @@ final class HostedDrbdAgent implements MonoClock, Commands, AttributeSink {
             this::ask,
             () -> daemon.core().controller().record(),
             Optional::empty,
-            Optional::empty,
+            () -> Optional.of(daemon.definitions()),
             new HostView(this));
     Path root = volume.systemRoot();
     this.agent =

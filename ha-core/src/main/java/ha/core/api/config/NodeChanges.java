@@ -100,9 +100,7 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
     // With a suspended witness, the quorum of the only server depends on its last-man record.
     List<NodeName> servers =
         here.stream()
-            .filter(node ->
-                !before.isWitness(node)
-                    || before.withTotal(situation.quorum().total()).equals(before))
+            .filter(node -> !before.isWitness(node) || !situation.quorum().suspendsTieBreaker())
             .toList();
     if (servers.size() == 1 && before.otherBesideWitness(servers.getFirst()).isPresent()) {
       requireSurvivorKeepsQuorum(

@@ -17,7 +17,6 @@ import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.message.Fix;
-import ha.model.message.ProblemKind;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,16 +28,6 @@ import java.util.TreeSet;
  * quorum, and shutting down.
  */
 public record LeaderlessRequests(ApiView situation, String author) {
-
-  /** The states after the loss of the peer. A node that has just booted may have old data. */
-  private static final List<Class<? extends ProblemKind>> FENCEABLE =
-      List.of(
-          QuorumProblems.FencingPeer.class,
-          QuorumProblems.FencingFailed.class,
-          QuorumProblems.DaemonRestarting.class,
-          TakeoverProblems.TakeoverExpired.class,
-          TakeoverProblems.ContinuingAlone.class);
-
   public CallResult handle(Order order) throws Refusal {
     return switch (order) {
       case Order.FenceConfirmOrder o -> confirm(o);
@@ -55,11 +44,16 @@ public record LeaderlessRequests(ApiView situation, String author) {
   }
 
   public static boolean canFence(NodeName node, ApiView view) {
+    boolean pastWindow =
+        view.quorum()
+            .takeover()
+            .filter(t -> t.peer().equals(node))
+            .filter(t -> t.possibleLoss().isPresent() || !t.alone().isEmpty())
+            .isPresent();
     return view.quorum()
             .waiting()
             .filter(waiting -> waiting.nodes().contains(node))
-            .flatMap(Waiting::problem)
-            .filter(problem -> FENCEABLE.stream().anyMatch(problem::is))
+            .filter(waiting -> pastWindow || waiting.lostPeer().equals(Optional.of(node)))
             .isPresent()
         && new PeerFencing(view.definitions(), view.record(), view.at()).refusal().isEmpty()
         && onlyOtherVoter(view).equals(Optional.of(node));
@@ -68,7 +62,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
   private static Optional<NodeName> onlyOtherVoter(ApiView view) {
     return view.definitions()
         .map(Electorate::of)
-        .map(all -> all.withTotal(view.quorum().total()))
+        .map(all -> all.voting(view.quorum().suspendsTieBreaker()))
         .flatMap(voters -> voters.otherOfTwo(view.self()));
   }
 

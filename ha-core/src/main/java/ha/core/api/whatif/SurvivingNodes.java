@@ -40,8 +40,8 @@ record SurvivingNodes(
     dead.retainAll(living);
     living.removeAll(dead);
     PeerFencing options = new PeerFencing(Optional.of(definitions), s.record(), s.at());
-    Electorate electorate = Electorate.of(definitions).withTotal(s.quorum().total());
-    boolean suspended = !electorate.equals(Electorate.of(definitions));
+    boolean suspended = s.quorum().suspendsTieBreaker();
+    Electorate electorate = Electorate.of(definitions).voting(suspended);
     boolean ofTwo = dead.stream().anyMatch(node -> electorate.otherOfTwo(node).isPresent());
     SortedMap<NodeName, String> unfenced = new TreeMap<>();
     for (NodeName node : dead) {
@@ -78,13 +78,13 @@ record SurvivingNodes(
         .or(() -> Optional.of("only " + votes + " are left"));
   }
 
-  /** A device that has not been checked yet is assumed to work. A watchdog needs the witness. */
+  /** A device that has not been checked yet is assumed to work. A suspended one is not used. */
   private static Optional<String> obstacle(
-      FenceChecks checks, SortedSet<NodeName> living, boolean witnessSuspended) {
+      FenceChecks checks, SortedSet<NodeName> living, boolean suspended) {
     Map<List<Object>, Optional<String>> ways = new LinkedHashMap<>();
     for (FenceChecks.Check check : checks.checks()) {
       if (living.contains(check.by())
-          && !(witnessSuspended && DeviceTrait.SELF_FENCING.appliesTo(check.agent()))) {
+          && !(suspended && DeviceTrait.SELF_FENCING.appliesTo(check.agent()))) {
         Optional<String> fault =
             Optional.of(check.device() + ": " + check.detail())
                 .filter(_ -> check.state() == NodeStatus.CheckState.FAILED);

@@ -20,6 +20,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.MigrationSettings;
+import ha.model.definition.PairTopology;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
@@ -274,10 +275,12 @@ public record ClusterFacts(
 
   @Override
   public boolean isIsolated() {
-    return ask(Endpoints.STATUS)
-        .filter(status -> status.witnesses().size() == 1)
+    return definitions
+        .get()
+        .filter(d -> PairTopology.isPair(d) && !d.witnesses().isEmpty())
+        .flatMap(_ -> ask(Endpoints.STATUS))
         .map(ClusterStatus::quorum)
-        .filter(quorum -> !quorum.held() && quorum.votes() == 1 && quorum.total() == 3)
+        .filter(quorum -> !quorum.held() && quorum.votes() == 1 && !quorum.suspendsTieBreaker())
         .isPresent();
   }
 }
