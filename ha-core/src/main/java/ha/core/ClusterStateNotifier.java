@@ -85,7 +85,7 @@ final class ClusterStateNotifier {
         .isPresent();
   }
 
-  /** The last check of a fence disk is obsolete when a node starts to read it. */
+  /** The last check of a fence disk is obsolete when a node can use it again. */
   private void checkFenceDisks(ClusterRecord record, List<CoreEffect> out) {
     List<NodeName> readers =
         record.members().keySet().stream()

@@ -50,6 +50,6 @@ final class TieBreakerReview {
             WatchdogPromise.of(definitions, node) == WatchdogPromise.DISK
                 && !FenceDiskAccess.READABLE.isReportedBy(node, record))
         .findFirst()
-        .map(node -> node + " is not reading the fence disk");
+        .map(node -> node + " cannot use the fence disk");
   }
 }

@@ -89,5 +89,8 @@ public final class Formats {
   /** From this format on, the cluster may rehearse a failover. */
   public static final int REHEARSALS = 10;
 
+  /** From this format on, a node may report that its fence disk is unwritable, and refuse NFS 4. */
+  public static final int FENCE_DISK_WRITES = 10;
+
   private Formats() {}
 }

@@ -15,6 +15,11 @@ public interface ClusterYaml {
   /** Replaces the configuration text. */
   void write(String text, String why) throws SetupFailure;
 
+  /** False if a daemon may be too old for a key in this configuration. */
+  default boolean supports(String text) {
+    return true;
+  }
+
   /** The reasons against adding a node with this name. */
   List<PreflightIssue> against(String node) throws SetupFailure;
 

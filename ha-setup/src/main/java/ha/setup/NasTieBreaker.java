@@ -44,11 +44,14 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
     requireSuitable(definitions);
     // Two clusters with the same name may use one share.
     String name = "ha-fence-" + UUID.randomUUID().toString().substring(0, 8);
-    String after = WatchdogLevel.addTo(before, share, name);
+    String after = WatchdogLevel.addTo(before, share, name, false);
+    if (!cluster.supports(after)) {
+      after = WatchdogLevel.addTo(before, share, name, true);
+    }
     try {
       Path file =
           Files.createFile(
-              mount.ensure(share).resolve(name),
+              mount.ensure(share, false).resolve(name),
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       FenceDisk.create(
           file,
@@ -63,7 +66,8 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
               + share
               + ": "
               + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage()),
-          "export the directory to both servers with write access, and repeat the command");
+          "enable NFS version 3 on the NAS, export the directory to both servers with write access,"
+              + " and repeat the command");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new SetupFailure(

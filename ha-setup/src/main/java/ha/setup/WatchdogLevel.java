@@ -32,12 +32,15 @@ public final class WatchdogLevel {
   }
 
   /** The same for a fence disk in a file on a NAS. */
-  public static String addTo(String text, NfsShare share, String file) throws SetupFailure {
+  public static String addTo(String text, NfsShare share, String file, boolean allowsNfs4)
+      throws SetupFailure {
     return addTo(
         text,
         "nas",
         DeviceTrait.MESSAGE_DISK,
-        "agent: disk, nfs: \"%s\", device: %s".formatted(share, file));
+        "agent: disk, nfs: \"%s\", device: %s%s"
+            .formatted(
+                share, file, allowsNfs4 ? "" : ", " + NfsShare.VERSION_4_PARAMETER + ": false"));
   }
 
   private static String addTo(String text, String name, DeviceTrait kind, String keys)

@@ -11,8 +11,10 @@ import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.Definitions;
+import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.NfsShare;
 import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.TieBreakerLinks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,29 +41,57 @@ fence-devices:
 
   @TempDir Path root;
   private String yaml = PAIR;
+  private boolean upgrading;
 
   @Test
-  void setsUpAShareThatHasOnlyVersion4Once() throws Exception {
-    NasTieBreaker nas = serving("vers=4");
+  void setsUpAShareOnce() throws Exception {
+    NasTieBreaker nas = serving("vers=3");
     nas.addTo(this, Instant.EPOCH);
     String first = yaml;
     nas.addTo(this, Instant.EPOCH);
     assertThat(yaml).isEqualTo(first).contains("[[pdu], [nas]]");
     Definitions definitions = NodeAdmission.read(yaml);
     assertThat(AutomaticWatchdogs.timeout(definitions, new NodeName("bob"))).isPresent();
-    Path file =
-        DiskDeviceFactory.path(
-                Objects.requireNonNull(definitions.fenceDevices().get(new DeviceId("nas"))))
-            .orElseThrow();
+    assertThat(DiskDeviceFactory.allowsNfs4(device())).isFalse();
+    Path file = DiskDeviceFactory.path(device()).orElseThrow();
     assertThat(FenceDisk.isPrepared(root.resolve(file.toString().substring(1)))).isTrue();
   }
 
   @Test
-  void aFailedMountChangesNothing() throws Exception {
-    NasTieBreaker nas = serving("vers=2");
+  void aShareWithOnlyVersion4IsRefused() throws Exception {
+    NasTieBreaker nas = serving("vers=4");
     assertThatThrownBy(() -> nas.addTo(this, Instant.EPOCH))
-        .hasMessageContaining("Protocol not supported");
+        .hasMessageContaining("with NFS version 3: mount.nfs: Protocol not supported");
     assertThat(yaml).isEqualTo(PAIR);
+  }
+
+  @Test
+  void aMountWithVersion4FromAnEarlierSetupIsNotReused() throws Exception {
+    NasTieBreaker nas = serving("vers=4");
+    nas.mount().ensure(SHARE, true);
+    Files.writeString(
+        root.resolve("proc/self/mounts"), "nas:/ " + SHARE.mountPoint() + " nfs4 rw 0 0\n");
+    assertThatThrownBy(() -> nas.addTo(this, Instant.EPOCH))
+        .hasMessageContaining("with NFS version 3");
+  }
+
+  @Test
+  void aConfigurationThatAnOlderDaemonCanReadStillAllowsVersion4() throws Exception {
+    upgrading = true;
+    serving("vers=3").addTo(this, Instant.EPOCH);
+    assertThat(yaml).doesNotContain(NfsShare.VERSION_4_PARAMETER);
+    assertThat(DiskDeviceFactory.allowsNfs4(device())).isTrue();
+  }
+
+  @Test
+  void onlyASingleLinkCausesAWarning() throws Exception {
+    assertThat(TieBreakerLinks.check(NodeAdmission.read(PAIR))).isPresent();
+    String direct = PAIR.replaceAll("127.0.0.(\\d)", "$0, 127.0.1.$1");
+    assertThat(TieBreakerLinks.check(NodeAdmission.read(direct))).isEmpty();
+  }
+
+  private FenceDeviceDefinition device() throws SetupFailure {
+    return Objects.requireNonNull(NodeAdmission.read(yaml).fenceDevices().get(new DeviceId("nas")));
   }
 
   @ParameterizedTest
@@ -92,6 +122,11 @@ fence-devices:
   @Override
   public void write(String text, String why) {
     yaml = text;
+  }
+
+  @Override
+  public boolean supports(String text) {
+    return !upgrading;
   }
 
   @Override

@@ -16,7 +16,8 @@ enum AddedDevice {
   FENCE_DISK(
       ", [nas]",
       "",
-      "nas: {agent: disk, nfs: \"10.0.0.3:/ha\", device: ha-fence, auto-timeout: 15s}"),
+      "nas: {agent: disk, nfs: \"10.0.0.3:/ha\", device: ha-fence, nfs4-fallback: false,"
+          + " auto-timeout: 15s}"),
   OUTLET(
       ", [NODE-outlet]",
       "",

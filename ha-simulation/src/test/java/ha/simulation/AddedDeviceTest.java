@@ -9,6 +9,7 @@ import ha.core.api.view.QuorumProblems;
 import ha.core.call.ApiReply;
 import ha.model.DeviceId;
 import ha.model.json.Json;
+import ha.model.ledger.FenceDiskAccess;
 import ha.simulation.cluster.VolumeWorkload;
 import ha.simulation.world.Machine;
 import ha.testing.Slow;
@@ -76,7 +77,7 @@ final class AddedDeviceTest {
       pair.split();
       pair.pass(40);
       pair.repairNetwork();
-      pair.pass(15);
+      pair.pass(15 + FenceDiskAccess.QUIET_PERIOD.toSeconds());
       pair.order(pair.active, maintenance(false));
       pair.awaitHealth();
       pair.assertNeverStopped();

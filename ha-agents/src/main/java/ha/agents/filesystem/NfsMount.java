@@ -32,8 +32,10 @@ public record NfsMount(Path root, Commands commands) {
       "soft,timeo=20,retrans=1,retry=0,noac,lookupcache=none,nosharecache,nosuid,nodev,noexec,"
           + "rsize=4096,wsize=4096";
 
-  /** Version 3 is preferred, because it has no grace period after a reboot of the NAS. */
-  private static final List<String> VERSIONS = List.of("vers=3,nolock", "vers=4");
+  /** Version 3 without locks has no grace period after a reboot of the NAS. */
+  private static final String VERSION_3 = "vers=3,nolock";
+
+  private static final String VERSION_4 = "vers=4";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -43,12 +45,18 @@ public record NfsMount(Path root, Commands commands) {
         (command, deadline) -> CommandRunner.system(CommandJournal.none()).run(command, deadline));
   }
 
-  /** Mounts the share unless it is mounted, and returns its directory. */
-  public Path ensure(NfsShare share) throws IOException, InterruptedException {
+  /**
+   * Mounts the share unless it is mounted, and returns its directory.
+   *
+   * @param allowsVersion4 whether to fall back to NFS version 4, as the setups of 1.1.0 may need
+   */
+  public Path ensure(NfsShare share, boolean allowsVersion4)
+      throws IOException, InterruptedException {
     Path directory = root.resolve(share.mountPoint().substring(1));
-    if (Files.readString(root.resolve("proc/self/mounts"), StandardCharsets.ISO_8859_1)
-        .contains(" " + share.mountPoint() + " nfs")) {
-      if (Files.isDirectory(directory)) {
+    String mounts = Files.readString(root.resolve("proc/self/mounts"), StandardCharsets.ISO_8859_1);
+    String entry = " " + share.mountPoint() + " nfs";
+    if (mounts.contains(entry)) {
+      if ((allowsVersion4 || !mounts.contains(entry + "4 ")) && Files.isDirectory(directory)) {
         return directory;
       }
       // A share that was created again on the NAS has new file handles, and needs a new mount.
@@ -62,7 +70,7 @@ public record NfsMount(Path root, Commands commands) {
     }
     Files.createDirectories(directory);
     Set<String> errors = new LinkedHashSet<>();
-    for (String version : VERSIONS) {
+    for (String version : allowsVersion4 ? List.of(VERSION_3, VERSION_4) : List.of(VERSION_3)) {
       CommandOutcome outcome =
           commands.run(
               Tools.command(
@@ -79,6 +87,10 @@ public record NfsMount(Path root, Commands commands) {
       }
       errors.add(outcome.output().isBlank() ? "no answer" : outcome.output().strip());
     }
-    throw new IOException("cannot mount " + share + ": " + String.join("; ", errors));
+    throw new IOException(
+        "cannot mount "
+            + share
+            + (allowsVersion4 ? ": " : " with NFS version 3: ")
+            + String.join("; ", errors));
   }
 }

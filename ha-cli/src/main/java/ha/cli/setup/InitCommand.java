@@ -129,6 +129,7 @@ public final class InitCommand implements Callable<Integer> {
     Session session = new Session(context);
     ClusterYaml cluster = new RunningCluster(context, session);
     TieBreakerSetup completion = new TieBreakerSetup(context, dialogue, cluster);
+    completion.warnAboutLinks();
     if (!TieBreakerSetup.hasOnlineWitness(session.status())) {
       Optional<String> joined =
           letIn(

@@ -17,6 +17,7 @@ import ha.setup.SetupFailure;
 import ha.setup.WatchdogLevel;
 import ha.setup.WitnessAdmission;
 import ha.setup.preflight.SetupCode;
+import ha.setup.preflight.TieBreakerLinks;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -82,6 +83,7 @@ record TieBreakerSetup(Context context, Dialogue dialogue, ClusterYaml cluster) 
 
   /** Adds the fence disk, and waits until each server can fence the other one through it. */
   void useNas(NasTieBreaker nas) throws SetupFailure {
+    warnAboutLinks();
     nas.addTo(cluster, context.now());
     if (!await(
         "the servers have mounted the share and armed their watchdogs",
@@ -95,6 +97,10 @@ record TieBreakerSetup(Context context, Dialogue dialogue, ClusterYaml cluster) 
               + " then repeat the command");
     }
     reportReady();
+  }
+
+  void warnAboutLinks() {
+    TieBreakerLinks.check(new Session(context).definitions()).ifPresent(dialogue::concern);
   }
 
   private void reportReady() {

@@ -3,15 +3,19 @@ package ha.daemon.selffence;
 import ha.agents.filesystem.NfsMount;
 import ha.fencing.FenceTopology;
 import ha.fencing.disk.DiskDeviceFactory;
+import ha.fencing.disk.DiskRuntime;
 import ha.fencing.disk.DiskSlotPoller;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
+import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.NfsShare;
+import ha.model.ledger.FenceDiskAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,38 +37,38 @@ public final class FenceDisks {
 
   /** Watches the disks by which this node is fenced, and no others. */
   public synchronized void use(Definitions definitions) {
-    Map<Path, Optional<NfsShare>> wanted = new TreeMap<>();
+    Map<Path, FenceDeviceDefinition> wanted = new TreeMap<>();
     FenceTopology.levels(definitions, self).stream()
         .flatMap(List::stream)
         .flatMap(id -> Optional.ofNullable(definitions.fenceDevices().get(id)).stream())
         .filter(device -> device.has(DeviceTrait.MESSAGE_DISK))
-        .forEach(device ->
-            DiskDeviceFactory.path(device)
-                .ifPresent(path -> wanted.put(path, NfsShare.of(device))));
+        .forEach(
+            device -> DiskDeviceFactory.path(device).ifPresent(path -> wanted.put(path, device)));
     watches
         .entrySet()
         .removeIf(e -> {
           boolean gone = !wanted.containsKey(e.getKey());
           if (gone) {
-            // Withdrawing the promise writes to the disk, so do it in the background.
-            Thread.ofVirtual().start(e.getValue()::close);
+            e.getValue().stop(true);
           }
           return gone;
         });
-    wanted.forEach((path, share) ->
-        watches.computeIfAbsent(path, p -> new DiskSlotPoller(p, self, first, () -> mount(share))));
+    wanted.forEach((path, device) ->
+        watches.computeIfAbsent(
+            path,
+            p -> new DiskSlotPoller(DiskRuntime.SYSTEM, p, self, first, () -> mount(device))));
   }
 
-  private static void mount(Optional<NfsShare> share) throws IOException, InterruptedException {
+  private static void mount(FenceDeviceDefinition device) throws IOException, InterruptedException {
+    Optional<NfsShare> share = NfsShare.of(device);
     if (share.isPresent()) {
-      NfsMount.system().ensure(share.get());
+      NfsMount.system().ensure(share.get(), DiskDeviceFactory.allowsNfs4(device));
     }
   }
 
-  /** Whether this node can be fenced through all its disks; empty if it has none. */
-  public synchronized Optional<Boolean> registered() {
-    return Optional.of(watches.values().stream().allMatch(DiskSlotPoller::isRegistered))
-        .filter(_ -> !watches.isEmpty());
+  /** The worst access to any of the disks; empty if this node has none. */
+  public synchronized Optional<FenceDiskAccess> access() {
+    return watches.values().stream().map(DiskSlotPoller::access).max(Comparator.naturalOrder());
   }
 
   /** Whether all disks are readable, so that no fence message can be missed. */
@@ -92,7 +96,7 @@ public final class FenceDisks {
       if (takeBack) {
         each.getValue().close();
       } else {
-        each.getValue().abandon();
+        each.getValue().stop(false);
       }
     }
     watches.clear();

@@ -24,7 +24,11 @@ public final class Deadline {
 
   /** This deadline, or the moment {@code duration} from now if that comes first. */
   public Deadline atMost(Duration duration) {
-    Deadline other = after(duration);
+    return atMost(after(duration));
+  }
+
+  /** The earlier one of two deadlines. */
+  public Deadline atMost(Deadline other) {
     return of(() -> Math.min(remainingNanos(), other.remainingNanos()));
   }
 

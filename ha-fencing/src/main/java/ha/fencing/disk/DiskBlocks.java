@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.CRC32C;
@@ -17,29 +19,48 @@ import java.util.zip.CRC32C;
  * of the rest, a length and JSON. It uses direct I/O, because other hosts share the disk. Not
  * thread-safe.
  */
-final class DiskBlocks implements AutoCloseable {
+final class DiskBlocks implements BlockFile {
   static final int BYTES = 4096;
   private static final byte[] MAGIC = "HAFENCE1".getBytes(StandardCharsets.US_ASCII);
   private static final int CHECKSUM = MAGIC.length;
   private static final int LENGTH = CHECKSUM + Integer.BYTES;
   private static final int BODY = LENGTH + Integer.BYTES;
 
+  private final Path path;
+  private final Object identity;
   private final FileChannel channel;
   private final ByteBuffer block = ByteBuffer.allocateDirect(2 * BYTES).alignedSlice(BYTES);
 
-  private DiskBlocks(FileChannel channel) {
+  private DiskBlocks(Path path, Object identity, FileChannel channel) {
+    this.path = path;
+    this.identity = identity;
     this.channel = channel;
   }
 
-  static DiskBlocks open(Path path) throws IOException {
-    return new DiskBlocks(
-        FileChannel.open(
-            path,
-            Set.of(
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.DSYNC,
-                direct())));
+  static DiskBlocks open(Path path, OpenMode mode) throws IOException {
+    if (!Files.exists(path)) {
+      throw new UnusableDiskException(path + " does not exist; is the disk attached?");
+    }
+    Set<OpenOption> options =
+        switch (mode) {
+          case READ -> Set.of(StandardOpenOption.READ, direct());
+          case READ_WRITE ->
+              Set.of(
+                  StandardOpenOption.READ,
+                  StandardOpenOption.WRITE,
+                  StandardOpenOption.DSYNC,
+                  direct());
+        };
+    return new DiskBlocks(path, identity(path), FileChannel.open(path, options));
+  }
+
+  private static Object identity(Path path) throws IOException {
+    return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+  }
+
+  @Override
+  public boolean isReplaced() throws IOException {
+    return !identity.equals(identity(path));
   }
 
   /**
@@ -54,8 +75,8 @@ final class DiskBlocks implements AutoCloseable {
     }
   }
 
-  /** Empty if the block is missing, damaged or in another format. */
-  <T> Optional<T> read(int index, Class<T> type) throws IOException {
+  @Override
+  public <T> Optional<T> read(int index, Class<T> type) throws IOException {
     block.clear().limit(BYTES);
     while (block.hasRemaining()) {
       if (channel.read(block, (long) index * BYTES + block.position()) <= 0) {
@@ -82,7 +103,8 @@ final class DiskBlocks implements AutoCloseable {
     }
   }
 
-  void write(int index, Object value) throws IOException {
+  @Override
+  public void write(int index, Object value) throws IOException {
     byte[] json = Json.bytes(value);
     if (json.length > BYTES - BODY) {
       throw new UnusableDiskException("the data is longer than a block: " + json.length);

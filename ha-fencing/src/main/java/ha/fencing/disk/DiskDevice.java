@@ -6,21 +6,20 @@ import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.PowerState;
 import ha.fencing.device.Target;
+import ha.fencing.disk.BlockFile.OpenMode;
 import ha.model.DeviceId;
+import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -43,6 +42,7 @@ import java.util.function.BooleanSupplier;
 final class DiskDevice implements FenceDevice {
   private static final Duration IO = Duration.ofSeconds(10);
 
+  private final DiskRuntime runtime;
   private final DeviceId id;
   private final Path path;
   private final NodeName self;
@@ -56,7 +56,14 @@ final class DiskDevice implements FenceDevice {
    * @param first the first incarnation of the local daemon process
    * @param margin covers the lease and clock drift
    */
-  DiskDevice(DeviceId id, Path path, NodeName self, Incarnation first, Duration margin) {
+  DiskDevice(
+      DiskRuntime runtime,
+      DeviceId id,
+      Path path,
+      NodeName self,
+      Incarnation first,
+      Duration margin) {
+    this.runtime = runtime;
     this.id = id;
     this.path = path;
     this.self = self;
@@ -114,16 +121,16 @@ final class DiskDevice implements FenceDevice {
   private FenceResult reset(
       Target target, Deadline deadline, BooleanSupplier wanted, AtomicBoolean written)
       throws IOException, InterruptedException {
-    Deadline limit = deadline.atMost(IO);
+    Deadline limit = deadline.atMost(runtime.deadlineAfter(IO));
     // Hanging I/O can resume after the timeout, when the node may have returned. Check the limit
     // twice, because the permission check can block too.
     BooleanSupplier stillWanted = () -> !limit.passed() && wanted.getAsBoolean() && !limit.passed();
-    Sent sent = onDisk(limit, disk -> send(disk, target, stillWanted, written));
+    Sent sent =
+        onDisk(OpenMode.READ_WRITE, limit, disk -> send(disk, target, stillWanted, written));
     Deadline over =
         waits.computeIfAbsent(
-            sent.message(), m -> Deadline.after(sent.obeyedWithin().plus(margin)));
-    long nanos = Math.min(over.remainingNanos(), deadline.remainingNanos());
-    Thread.sleep(Duration.ofNanos(nanos));
+            sent.message(), m -> runtime.deadlineAfter(sent.obeyedWithin().plus(margin)));
+    runtime.await(new CompletableFuture<>(), over.atMost(deadline).remaining());
     if (!over.passed()) {
       return FenceResult.failed(
           Cause.TIMEOUT,
@@ -131,7 +138,7 @@ final class DiskDevice implements FenceDevice {
               + seconds(over.remaining())
               + " s remaining");
     }
-    DiskMessage present = onDisk(Deadline.after(IO), disk -> disk.message(target.node()));
+    DiskMessage present = readMessage(target, runtime.deadlineAfter(IO));
     return present.equals(sent.message())
         ? new FenceResult(
             Cause.OFF_CONFIRMED,
@@ -156,26 +163,43 @@ final class DiskDevice implements FenceDevice {
       throw new Refused(Cause.CANCELLED, "this node itself is being fenced through this disk");
     }
     Duration within = presence.watchdog().plus(disk.header().lossTimeout());
-    DiskMessage before = disk.message(target.node());
-    if (before.kind() == DiskMessage.Kind.RESET
-        && before.incarnation().equals(target.incarnation())
-        && waits.containsKey(before)) {
-      written.set(true);
-      return new Sent(before, within);
-    }
-    if (!wanted.getAsBoolean()) {
+    Optional<DiskMessage> earlier = ownMessage(disk, target);
+    if (earlier.filter(waits::containsKey).isEmpty() && !wanted.getAsBoolean()) {
       throw new Refused(Cause.CANCELLED, "canceled before the fence message was written");
     }
     written.set(true);
-    DiskMessage message =
-        disk.send(
-            target.node(),
-            DiskMessage.Kind.RESET,
-            target.incarnation(),
-            self.value(),
-            Instant.now(),
-            "fenced by the cluster");
-    return new Sent(message, within);
+    return new Sent(earlier.isPresent() ? earlier.get() : write(disk, target), within);
+  }
+
+  private DiskMessage write(FenceDisk disk, Target target) throws IOException {
+    try {
+      return disk.send(
+          target.node(),
+          DiskMessage.Kind.RESET,
+          target.incarnation(),
+          self.value(),
+          runtime.now(),
+          "fenced by the cluster");
+    } catch (IOException e) {
+      return ownMessage(disk, target).orElseThrow(() -> e);
+    }
+  }
+
+  /**
+   * This node's reset message in the target's slot. Its write may have timed out: the target obeys
+   * every message that can be read, so the wait can start when this node first reads it.
+   */
+  private Optional<DiskMessage> ownMessage(FenceDisk disk, Target target) throws IOException {
+    return Optional.of(disk.message(target.node()))
+        .filter(message ->
+            message.kind() == DiskMessage.Kind.RESET
+                && message.incarnation().equals(target.incarnation())
+                && message.from().equals(self.value()));
+  }
+
+  private DiskMessage readMessage(Target target, Deadline deadline)
+      throws IOException, InterruptedException {
+    return onDisk(OpenMode.READ, deadline, disk -> disk.message(target.node()));
   }
 
   private DiskPresence promised(FenceDisk disk, Target target) throws IOException {
@@ -222,7 +246,7 @@ final class DiskDevice implements FenceDevice {
     // The node may never have seen a message that was overwritten.
     return answer(
         () ->
-            !due.isEmpty() && due.contains(onDisk(deadline, disk -> disk.message(target.node())))
+            !due.isEmpty() && due.contains(readMessage(target, deadline))
                 ? FenceResult.read(PowerState.OFF, "reset by its watchdog")
                 : unknown,
         () -> false);
@@ -230,12 +254,18 @@ final class DiskDevice implements FenceDevice {
 
   @Override
   public FenceResult monitor(Target target, Deadline deadline) {
-    return answer(() -> onDisk(deadline, disk -> check(disk, target)), () -> false);
+    return answer(
+        () -> onDisk(OpenMode.READ_WRITE, deadline, disk -> check(disk, target)), () -> false);
   }
 
   private FenceResult check(FenceDisk disk, Target target) throws IOException {
     disk.message(target.node());
     DiskPresence presence = promised(disk, target);
+    try {
+      disk.testWrite(runtime.now());
+    } catch (IOException e) {
+      throw new Refused(Cause.FAILED, path + " cannot store a fence message: " + text(e));
+    }
     return FenceResult.read(
         PowerState.UNKNOWN,
         target.node()
@@ -252,22 +282,23 @@ final class DiskDevice implements FenceDevice {
   }
 
   /** Runs the I/O on its own thread with a timeout, because a disk can hang indefinitely. */
-  private <T> T onDisk(Deadline deadline, Work<T> work) throws IOException, InterruptedException {
+  private <T> T onDisk(OpenMode mode, Deadline deadline, Work<T> work)
+      throws IOException, InterruptedException {
     CompletableFuture<T> done = new CompletableFuture<>();
-    Thread.ofPlatform()
-        .daemon()
-        .name("fence-disk-" + id)
-        .start(() -> {
-          try (FenceDisk disk = FenceDisk.open(path)) {
+    runtime.start(
+        Thread.ofPlatform().daemon().name("fence-disk-" + id).factory(),
+        () -> {
+          try (FenceDisk disk = FenceDisk.open(runtime, path, mode)) {
             done.complete(work.on(disk));
           } catch (IOException | RuntimeException e) {
             done.completeExceptionally(e);
           }
         });
+    if (!runtime.await(done, Durations.min(deadline.remaining(), IO))) {
+      throw new IOException(path + " did not respond in time");
+    }
     try {
-      return done.get(deadline.atMost(IO).remainingNanos(), TimeUnit.NANOSECONDS);
-    } catch (TimeoutException e) {
-      throw new IOException(path + " did not respond in time", e);
+      return done.get();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException io) {
         throw io;

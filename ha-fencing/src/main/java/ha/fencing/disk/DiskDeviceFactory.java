@@ -19,8 +19,13 @@ import java.util.Optional;
  * @param first the first incarnation of the local daemon process
  * @param lease the membership lease, which the device's margin must cover
  */
-public record DiskDeviceFactory(NodeName self, Incarnation first, Duration lease)
+public record DiskDeviceFactory(
+    NodeName self, Incarnation first, Duration lease, DiskRuntime runtime)
     implements DeviceFactory {
+  public DiskDeviceFactory(NodeName self, Incarnation first, Duration lease) {
+    this(self, first, lease, DiskRuntime.SYSTEM);
+  }
+
   @Override
   public String agents() {
     return "disk";
@@ -31,11 +36,17 @@ public record DiskDeviceFactory(NodeName self, Incarnation first, Duration lease
     return parameters(definition).file("device");
   }
 
+  /** Whether a node may mount the device's share with NFS version 4. */
+  public static boolean allowsNfs4(FenceDeviceDefinition definition) {
+    return parameters(definition).flag(NfsShare.VERSION_4_PARAMETER);
+  }
+
   @Override
   public DeviceBuild build(FenceDeviceDefinition definition, Path directory) {
     DeviceParameters in = parameters(definition);
     Path disk = in.file("device").orElse(directory);
     in.text(AutomaticWatchdogs.PARAMETER); // Only validated here. The target node uses it.
+    in.flag(NfsShare.VERSION_4_PARAMETER); // The same.
     in.text(NfsShare.PARAMETER)
         .ifPresent(text -> {
           Optional<NfsShare> share = NfsShare.parse(text);
@@ -49,7 +60,7 @@ public record DiskDeviceFactory(NodeName self, Incarnation first, Duration lease
     List<String> problems = in.problems();
     return problems.isEmpty()
         ? new DeviceBuild.Built(
-            new DiskDevice(definition.id(), disk, self, first, margin), List.of())
+            new DiskDevice(runtime, definition.id(), disk, self, first, margin), List.of())
         : new DeviceBuild.Rejected(problems);
   }
 

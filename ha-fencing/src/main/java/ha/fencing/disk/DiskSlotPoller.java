@@ -1,72 +1,98 @@
 package ha.fencing.disk;
 
+import ha.fencing.device.Deadline;
+import ha.fencing.disk.BlockFile.OpenMode;
 import ha.fencing.watchdog.RealTimePriority;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.ledger.FenceDiskAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls this node's slot on one disk. It uses its own thread, so a hanging disk blocks nothing
- * else. Thread-safe.
+ * Polls this node's slot on one disk. The reads have their own thread, because they prevent a reset
+ * and must continue while a write hangs. Thread-safe.
  */
 public final class DiskSlotPoller implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
-  private static final Duration POLL = Duration.ofSeconds(1);
+  private static final Duration RETRY = Duration.ofSeconds(1);
   private static final Duration DEFAULT_LOSS = Duration.ofSeconds(5);
-  private static final Duration LAST_WORDS = Duration.ofSeconds(2);
+  private static final Duration WITHDRAWAL_TIMEOUT = Duration.ofSeconds(2);
 
+  private final DiskRuntime runtime;
   private final Path path;
   private final NodeName self;
   private final Incarnation first;
   private final Preparation preparation;
-  private final Thread thread;
-  private final CountDownLatch closing = new CountDownLatch(1);
+  private final PresenceWriter writer;
+  private final CompletableFuture<Boolean> closing = new CompletableFuture<>();
   private volatile Duration lossTimeout = DEFAULT_LOSS;
-  private volatile long goodNanos = System.nanoTime() - DEFAULT_LOSS.toNanos();
+  private volatile long goodNanos;
   private volatile Optional<DiskMessage> order = Optional.empty();
-  private volatile Optional<Promise> wanted = Optional.empty();
-  private volatile boolean takeBack = true;
-  private volatile boolean registered;
   private boolean told;
+
+  private FenceDiskAccess access = FenceDiskAccess.UNREADABLE;
+  private Deadline readsQuiet;
+  private Deadline writesQuiet;
 
   /** Makes the disk available before each attempt to open it. */
   public interface Preparation {
     void run() throws IOException, InterruptedException;
   }
 
-  /** The values to publish as this node's {@link DiskPresence}. */
-  private record Promise(Incarnation life, Duration watchdog) {}
-
   /**
    * Starts polling.
    *
    * @param first the first incarnation of this process; messages for earlier ones are ignored
    */
-  public DiskSlotPoller(Path path, NodeName self, Incarnation first, Preparation preparation) {
+  public DiskSlotPoller(
+      DiskRuntime runtime, Path path, NodeName self, Incarnation first, Preparation preparation) {
+    this.runtime = runtime;
     this.preparation = preparation;
     this.path = path;
     this.self = self;
     this.first = first;
-    this.thread = RealTimePriority.threads("fence-disk").newThread(this::run);
-    thread.start();
+    goodNanos = runtime.nanoTime() - DEFAULT_LOSS.toNanos();
+    readsQuiet = runtime.deadlineAfter(Duration.ZERO);
+    writesQuiet = readsQuiet;
+    writer = new PresenceWriter(runtime, path, self, first, this::readable);
+    runtime.start(RealTimePriority.threads("fence-disk"), this::run);
+    runtime.start(RealTimePriority.preferredThreads("fence-disk-write"), writer::run);
   }
 
   /** Whether the slot was read recently, so that a message would have been seen. */
   public boolean readable() {
-    return System.nanoTime() - goodNanos < lossTimeout.toNanos();
+    return runtime.nanoTime() - goodNanos < lossTimeout.toNanos();
   }
 
-  /** Whether other nodes can fence this one through the disk now. */
-  public boolean isRegistered() {
-    return registered && readable();
+  /**
+   * Whether the nodes can rely on the disk. A fault is reported until the {@link
+   * FenceDiskAccess#QUIET_PERIOD} has passed. Call this several times per second.
+   */
+  public synchronized FenceDiskAccess access() {
+    if (!writer.hasResult()) {
+      return FenceDiskAccess.UNREADABLE;
+    }
+    boolean writable = writer.isWorking();
+    if (!readable()) {
+      readsQuiet = runtime.deadlineAfter(FenceDiskAccess.QUIET_PERIOD);
+    }
+    if (!writable) {
+      writesQuiet = runtime.deadlineAfter(FenceDiskAccess.QUIET_PERIOD);
+    }
+    if (!readsQuiet.passed()) {
+      access = FenceDiskAccess.UNREADABLE;
+    } else if (!writable) {
+      access = FenceDiskAccess.UNWRITABLE;
+    } else if (writesQuiet.passed()) {
+      access = FenceDiskAccess.READABLE;
+    }
+    return access;
   }
 
   /** Describes the reset message, if one was seen. Clearing the slot does not revoke it. */
@@ -79,26 +105,21 @@ public final class DiskSlotPoller implements AutoCloseable {
    * it is on disk. Call this again when the incarnation changes.
    */
   public void promise(Incarnation incarnation, Duration watchdog) {
-    wanted = Optional.of(new Promise(incarnation, watchdog));
+    writer.promise(incarnation, watchdog);
   }
 
-  private void run() {
-    try {
-      do {
-        watch();
-      } while (!closing.await(POLL.toMillis(), TimeUnit.MILLISECONDS));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  private void run() throws InterruptedException {
+    do {
+      watch();
+    } while (!runtime.await(closing, RETRY));
   }
 
   /** Polls until closed or until an I/O error, after which the caller reopens the disk. */
   private void watch() throws InterruptedException {
     try (FenceDisk disk = open()) {
       lossTimeout = disk.header().lossTimeout();
-      Optional<Promise> written = Optional.empty();
       do {
-        long from = System.nanoTime();
+        long from = runtime.nanoTime();
         DiskMessage message = disk.message(self);
         if (message.isFor(first) && order.isEmpty()) {
           order = Optional.of(message);
@@ -106,20 +127,7 @@ public final class DiskSlotPoller implements AutoCloseable {
         disk.requireSameFile();
         goodNanos = from;
         told = false;
-        Optional<Promise> present = wanted;
-        if (present.isPresent()
-            && (!present.equals(written)
-                || disk.presence(self)
-                    .filter(stored -> stored.covers(present.get().life()))
-                    .isEmpty())) {
-          write(disk, present.get());
-          written = present;
-          registered = true;
-        }
-      } while (!closing.await(disk.header().poll().toMillis(), TimeUnit.MILLISECONDS));
-      if (takeBack && written.isPresent()) {
-        write(disk, new Promise(Incarnation.UNKNOWN, Duration.ZERO));
-      }
+      } while (!runtime.await(closing, disk.header().poll()));
     } catch (IOException e) {
       if (!told) {
         LOG.warn("the fence disk cannot be used: {}", e.getMessage());
@@ -130,28 +138,27 @@ public final class DiskSlotPoller implements AutoCloseable {
 
   private FenceDisk open() throws IOException, InterruptedException {
     preparation.run();
-    return FenceDisk.open(path);
+    return FenceDisk.open(runtime, path, OpenMode.READ);
   }
 
-  private void write(FenceDisk disk, Promise promise) throws IOException {
-    Incarnation from = promise.life().equals(Incarnation.UNKNOWN) ? Incarnation.UNKNOWN : first;
-    disk.promise(new DiskPresence(self, from, promise.life(), promise.watchdog(), Instant.now()));
+  /**
+   * Stops polling, without waiting for the disk.
+   *
+   * @param withdraw false leaves the promise on disk, because other nodes may rely on it
+   */
+  public void stop(boolean withdraw) {
+    closing.complete(true); // An interrupt would block on a hanging disk.
+    writer.stop(withdraw);
   }
 
   /** Stops polling and withdraws the promise. Waits only briefly for the disk. */
   @Override
   public void close() {
-    closing.countDown();
+    stop(true);
     try {
-      thread.join(LAST_WORDS);
+      writer.awaitEnd(WITHDRAWAL_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  /** Stops polling but leaves the promise on disk, because other nodes may rely on it. */
-  public void abandon() {
-    takeBack = false;
-    closing.countDown(); // An interrupt would block on a hanging disk.
   }
 }

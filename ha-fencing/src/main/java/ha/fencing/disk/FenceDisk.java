@@ -1,12 +1,11 @@
 package ha.fencing.disk;
 
+import ha.fencing.disk.BlockFile.OpenMode;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Shell;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,8 +13,8 @@ import java.util.Optional;
 
 /**
  * A shared disk with a header and one slot per node. A slot has two blocks: the latest {@link
- * DiskMessage} and the node's {@link DiskPresence}. Calls block for as long as the disk hangs. Not
- * thread-safe.
+ * DiskMessage} and the node's {@link DiskPresence}. A block for test writes follows the slots.
+ * Calls block for as long as the disk hangs. Not thread-safe.
  */
 public final class FenceDisk implements AutoCloseable {
   private static final int SLOTS = 100;
@@ -24,12 +23,10 @@ public final class FenceDisk implements AutoCloseable {
   private static final Duration MAX_LOSS = Duration.ofMinutes(2);
 
   private final Path path;
-  private final DiskBlocks blocks;
+  private final BlockFile blocks;
   private final DiskHeader header;
-  private final Object identity;
 
-  private FenceDisk(Path path, DiskBlocks blocks, DiskHeader header, Object identity) {
-    this.identity = identity;
+  private FenceDisk(Path path, BlockFile blocks, DiskHeader header) {
     this.path = path;
     this.blocks = blocks;
     this.header = header;
@@ -41,11 +38,11 @@ public final class FenceDisk implements AutoCloseable {
    * @throws UnusableDiskException if the disk is missing or not initialized
    */
   public static FenceDisk open(Path path) throws IOException {
-    if (!Files.exists(path)) {
-      throw new UnusableDiskException(path + " does not exist; is the disk attached?");
-    }
-    Object identity = identity(path);
-    DiskBlocks blocks = DiskBlocks.open(path);
+    return open(DiskRuntime.SYSTEM, path, OpenMode.READ_WRITE);
+  }
+
+  static FenceDisk open(DiskRuntime runtime, Path path, OpenMode mode) throws IOException {
+    BlockFile blocks = runtime.open(path, mode);
     try {
       Optional<DiskHeader> header = blocks.read(0, DiskHeader.class);
       if (header.isEmpty() || header.get().version() != DiskHeader.VERSION) {
@@ -54,7 +51,7 @@ public final class FenceDisk implements AutoCloseable {
                 + " is not initialized for fencing; run hactl fence disk create "
                 + Shell.word(path));
       }
-      return new FenceDisk(path, blocks, header.get(), identity);
+      return new FenceDisk(path, blocks, header.get());
     } catch (IOException | RuntimeException e) {
       blocks.close();
       throw e;
@@ -63,7 +60,7 @@ public final class FenceDisk implements AutoCloseable {
 
   /** Whether the disk has a fence disk header. */
   public static boolean isPrepared(Path path) throws IOException {
-    try (DiskBlocks blocks = DiskBlocks.open(path)) {
+    try (DiskBlocks blocks = DiskBlocks.open(path, OpenMode.READ)) {
       return blocks.read(0, DiskHeader.class).isPresent();
     }
   }
@@ -77,6 +74,15 @@ public final class FenceDisk implements AutoCloseable {
   public static void create(
       Path path, String cluster, List<NodeName> nodes, Duration lossTimeout, Instant now)
       throws IOException {
+    try (DiskBlocks blocks = DiskBlocks.open(path, OpenMode.READ_WRITE)) {
+      create(blocks, cluster, nodes, lossTimeout, now);
+    }
+  }
+
+  /** The same for an open disk. */
+  public static void create(
+      BlockFile blocks, String cluster, List<NodeName> nodes, Duration lossTimeout, Instant now)
+      throws IOException {
     if (nodes.isEmpty()
         || nodes.size() > SLOTS
         || nodes.stream().distinct().count() < nodes.size()) {
@@ -89,19 +95,18 @@ public final class FenceDisk implements AutoCloseable {
     DiskHeader header =
         new DiskHeader(
             DiskHeader.VERSION, DiskBlocks.BYTES, cluster, POLL, lossTimeout, nodes, now);
-    try (DiskBlocks blocks = DiskBlocks.open(path)) {
-      for (NodeName node : nodes) {
-        int slot = nodes.indexOf(node);
-        blocks.write(
-            messageBlock(slot),
-            new DiskMessage(
-                1, node, DiskMessage.Kind.CLEAR, Incarnation.UNKNOWN, "", now, "prepared"));
-        blocks.write(
-            presenceBlock(slot),
-            new DiskPresence(node, Incarnation.UNKNOWN, Incarnation.UNKNOWN, Duration.ZERO, now));
-      }
-      blocks.write(0, header);
+    for (NodeName node : nodes) {
+      int slot = nodes.indexOf(node);
+      blocks.write(
+          messageBlock(slot),
+          new DiskMessage(
+              1, node, DiskMessage.Kind.CLEAR, Incarnation.UNKNOWN, "", now, "prepared"));
+      blocks.write(
+          presenceBlock(slot),
+          new DiskPresence(node, Incarnation.UNKNOWN, Incarnation.UNKNOWN, Duration.ZERO, now));
     }
+    blocks.write(testBlock(header), now);
+    blocks.write(0, header);
   }
 
   private static int messageBlock(int slot) {
@@ -112,13 +117,13 @@ public final class FenceDisk implements AutoCloseable {
     return 2 + 2 * slot;
   }
 
-  private static Object identity(Path path) throws IOException {
-    return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+  private static int testBlock(DiskHeader header) {
+    return messageBlock(header.nodes().size());
   }
 
   /** An open file stays readable after a copy has replaced it, but new messages go to the copy. */
   void requireSameFile() throws IOException {
-    if (!identity.equals(identity(path))) {
+    if (blocks.isReplaced()) {
       throw new UnusableDiskException(path + " was replaced");
     }
   }
@@ -195,7 +200,14 @@ public final class FenceDisk implements AutoCloseable {
 
   /** Writes a node's presence record. An {@code UNKNOWN} incarnation withdraws it. */
   void promise(DiskPresence presence) throws IOException {
+    requireSameFile();
+    message(presence.node()); // The disk may have been initialized again with other slots.
     blocks.write(presenceBlock(slot(presence.node())), presence);
+  }
+
+  /** Writes to a block that no node reads, so that it cannot overwrite a message. */
+  void testWrite(Instant now) throws IOException {
+    blocks.write(testBlock(header), now);
   }
 
   @Override

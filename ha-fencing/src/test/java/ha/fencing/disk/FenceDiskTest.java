@@ -12,8 +12,10 @@ import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.Target;
 import ha.model.DeviceId;
+import ha.model.Formats;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.ledger.FenceDiskAccess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -59,11 +61,13 @@ final class FenceDiskTest {
   }
 
   private FenceDevice device(NodeName self) {
-    return new DiskDevice(new DeviceId("shared"), path, self, new Incarnation(3), MARGIN);
+    return new DiskDevice(
+        DiskRuntime.SYSTEM, new DeviceId("shared"), path, self, new Incarnation(3), MARGIN);
   }
 
   private DiskSlotPoller bobWatches() {
-    DiskSlotPoller poller = new DiskSlotPoller(path, BOB, INCARNATION, () -> {});
+    DiskSlotPoller poller =
+        new DiskSlotPoller(DiskRuntime.SYSTEM, path, BOB, INCARNATION, () -> {});
     poller.promise(INCARNATION, COUNTDOWN);
     await().until(() -> device.monitor(TARGET, Deadline.after(LONG)).success());
     return poller;
@@ -136,7 +140,7 @@ final class FenceDiskTest {
 
   @Test
   void nodeCanStillBeFencedAfterADaemonCrash() {
-    bobWatches().abandon();
+    bobWatches().stop(false);
 
     assertThat(device.monitor(TARGET, Deadline.after(LONG)).success()).isTrue();
   }
@@ -231,6 +235,84 @@ final class FenceDiskTest {
   }
 
   @Test
+  void diskThatRefusesWritesIsStillReadButFailsItsCheck() {
+    FaultyDisk nas = new FaultyDisk();
+    try (var bob = new DiskSlotPoller(nas, path, BOB, INCARNATION, () -> {})) {
+      bob.promise(INCARNATION, COUNTDOWN);
+      await().until(() -> bob.access() == FenceDiskAccess.READABLE);
+      nas.refusesWrites = true;
+      bob.promise(new Incarnation(8), COUNTDOWN);
+
+      await().until(() -> bob.access() == FenceDiskAccess.UNWRITABLE);
+
+      assertThat(bob.readable()).isTrue();
+      assertThat(deviceOn(nas).monitor(TARGET, Deadline.after(LONG)).detail())
+          .contains("cannot store a fence message");
+    }
+  }
+
+  @Test
+  void messageWhoseWriteTimedOutIsNotWrittenAgain() throws IOException {
+    FaultyDisk nas = new FaultyDisk();
+    nas.timesOut = true;
+    try (DiskSlotPoller _ = bobWatches();
+        FenceDisk disk = FenceDisk.open(path)) {
+      DiskMessage late = disk.send(BOB, DiskMessage.Kind.RESET, INCARNATION, "alice", AT, "late");
+
+      assertThat(deviceOn(nas).off(TARGET, Deadline.after(LONG)).off()).isTrue();
+
+      assertThat(disk.message(BOB)).isEqualTo(late);
+    }
+  }
+
+  @Test
+  void anOlderLeaderGetsAValueThatItReports() {
+    assertThat(FenceDiskAccess.UNWRITABLE.value(Formats.LAST_SERVER)).isEqualTo("UNREADABLE");
+  }
+
+  private FenceDevice deviceOn(DiskRuntime runtime) {
+    return new DiskDevice(runtime, new DeviceId("shared"), path, ALICE, new Incarnation(3), MARGIN);
+  }
+
+  /** A real file whose writes fail. */
+  private static final class FaultyDisk extends SystemDiskRuntime {
+    volatile boolean refusesWrites;
+    volatile boolean timesOut;
+
+    @Override
+    public BlockFile open(Path path, BlockFile.OpenMode mode) throws IOException {
+      BlockFile file = super.open(path, mode);
+      return new BlockFile() {
+        @Override
+        public <T> Optional<T> read(int index, Class<T> type) throws IOException {
+          return file.read(index, type);
+        }
+
+        @Override
+        public void write(int index, Object value) throws IOException {
+          if (refusesWrites) {
+            throw new IOException("No space left on device");
+          }
+          file.write(index, value);
+          if (timesOut) {
+            throw new IOException("Input/output error");
+          }
+        }
+
+        @Override
+        public boolean isReplaced() throws IOException {
+          return file.isReplaced();
+        }
+
+        @Override
+        public void close() throws IOException {
+          file.close();
+        }
+      };
+    }
+  }
+
+  @Test
   void unpreparedDiskIsRefused() throws IOException {
     Path other = directory.resolve("other");
     Files.write(other, new byte[1 << 16]);
@@ -265,7 +347,7 @@ final class FenceDiskTest {
 
   @Test
   void aNodeReadsTheCopyThatHasReplacedItsFile() throws IOException {
-    try (var poller = new DiskSlotPoller(path, BOB, INCARNATION, () -> {})) {
+    try (var poller = new DiskSlotPoller(DiskRuntime.SYSTEM, path, BOB, INCARNATION, () -> {})) {
       await().until(poller::readable);
       Path copy = Files.copy(path, path.resolveSibling("copy"));
       Files.move(copy, path, StandardCopyOption.ATOMIC_MOVE);

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 /** An NFS share with a fence disk, which each node mounts itself. */
 public record NfsShare(String host, String export) {
   public static final String PARAMETER = "nfs";
+  public static final String VERSION_4_PARAMETER = "nfs4-fallback";
   public static final String EXPECTED = "HOST:/PATH, such as 10.0.0.9:/volume1/cluster";
 
   private static final Pattern FORM =

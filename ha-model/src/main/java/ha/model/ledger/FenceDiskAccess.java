@@ -1,18 +1,27 @@
 package ha.model.ledger;
 
+import ha.model.Formats;
 import ha.model.NodeName;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 
-/** A node's report on whether it can be fenced through its fence disks. */
+/** A node's report on whether it can use its fence disks. Later values are worse. */
 public enum FenceDiskAccess {
+  /** Reads and writes work. Version 1.1.0 reports this without testing the writes. */
   READABLE,
+  UNWRITABLE,
+  /** Also reported until the node has registered on the disk. */
   UNREADABLE;
 
   public static final String ATTRIBUTE = "#fence-disk";
 
-  public static FenceDiskAccess of(boolean readable) {
-    return readable ? READABLE : UNREADABLE;
+  /** A fault is reported for this long after it has ended, because a busy NAS stalls repeatedly. */
+  public static final Duration QUIET_PERIOD = Duration.ofMinutes(1);
+
+  /** The attribute's value. An older leader would not warn about a value that it does not know. */
+  public String value(int format) {
+    return (this == UNWRITABLE && format < Formats.FENCE_DISK_WRITES ? UNREADABLE : this).name();
   }
 
   public boolean isReportedBy(NodeName node, ClusterRecord record) {

@@ -46,6 +46,15 @@ abstract class PowerCall {
     return call.within().minusNanos(world.timeline().nowNanos() - beganNanos);
   }
 
+  /** Ends the call of a device that has waited for the target's watchdog. */
+  final void confirmReset(Cause cause) {
+    if (!over) {
+      world.counters().count("resets waited for");
+      world.observer().presumedReset(target);
+      end(cause, "its watchdog must have reset it");
+    }
+  }
+
   final void end(Cause cause, String detail) {
     if (!over) {
       over = true;

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One call of a {@code watchdog} or {@code disk} device. These devices switch nothing: they wait
- * until the target's watchdog must have reset it.
+ * One call of a {@code watchdog} device. It switches nothing, and waits until the target's watchdog
+ * must have reset it.
  */
 final class ResetCall extends PowerCall {
   private final SimulatedDevice device;
@@ -33,7 +33,7 @@ final class ResetCall extends PowerCall {
       case OFF -> askPermission();
       case WATCH, VERIFY -> {
         if (device.waitLeft(call.target(), daemon).filter(Duration::isZero).isPresent()) {
-          confirm(Cause.ALREADY_OFF);
+          confirmReset(Cause.ALREADY_OFF);
         } else {
           end(Cause.CHECKED, "this device reads no power state");
         }
@@ -43,32 +43,17 @@ final class ResetCall extends PowerCall {
 
   @Override
   void mayOrder(boolean wanted) {
-    Optional<Cause> refusal =
-        wanted ? devices.requestReset(device, call.target()) : Optional.of(Cause.CANCELLED);
-    if (refusal.isPresent()) {
-      end(refusal.get(), "no reset was requested");
+    Optional<Duration> resetWithin = devices.resetWithin(call.target());
+    if (!wanted || resetWithin.isEmpty()) {
+      end(wanted ? Cause.BAD_CONFIGURATION : Cause.CANCELLED, "no reset was requested");
       return;
     }
+    device.beginWait(call.target(), resetWithin.get(), daemon);
     Duration left = device.waitLeft(call.target(), daemon).orElseThrow();
     if (left.compareTo(timeLeft()) > 0) {
-      Cause cause = device.isDisk() ? Cause.TIMEOUT : Cause.BUSY;
-      daemon.later(timeLeft(), () -> end(cause, "the watchdog has not expired yet"));
+      daemon.later(timeLeft(), () -> end(Cause.BUSY, "the watchdog has not expired yet"));
     } else {
-      daemon.later(left, this::waited);
+      daemon.later(left, () -> confirmReset(Cause.OFF_CONFIRMED));
     }
-  }
-
-  private void waited() {
-    if (device.isDisk() && !devices.isMessageStillThere(call.target())) {
-      end(Cause.FAILED, "the message cannot be read back");
-    } else if (!isOver()) {
-      confirm(Cause.OFF_CONFIRMED);
-    }
-  }
-
-  private void confirm(Cause cause) {
-    world.counters().count("resets waited for");
-    world.observer().presumedReset(target);
-    end(cause, "its watchdog must have reset it");
   }
 }

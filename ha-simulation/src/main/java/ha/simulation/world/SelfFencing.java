@@ -9,6 +9,7 @@ import ha.core.controller.state.NodeActivity;
 import ha.core.controller.state.WatchdogReport;
 import ha.daemon.selffence.NodeWatchdog;
 import ha.daemon.selffence.WatchdogFacts;
+import ha.fencing.disk.DiskSlotPoller;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -19,10 +20,8 @@ import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/** Connects the product's {@link NodeWatchdog} to a simulated timer and to the fence disk. */
+/** Connects the product's {@link NodeWatchdog} and {@link DiskSlotPoller} to simulated hardware. */
 final class SelfFencing {
-  private static final Duration POLL = Duration.ofSeconds(1);
-
   static {
     // The trace has the same messages, with the node's name and the virtual time.
     if (LoggerFactory.getLogger("had") instanceof Logger log) {
@@ -32,20 +31,17 @@ final class SelfFencing {
 
   private final SimulatedDaemon daemon;
   private final Machine machine;
-  private final SharedDisk disk;
+  private final SimulatedDiskRuntime runtime;
   private final NodeWatchdog watchdog;
   private final Incarnation first;
-  private boolean watchesDisk;
-  private boolean registered;
+  private Optional<DiskSlotPoller> poller = Optional.empty();
   private Optional<String> reportedAccess = Optional.empty();
-  private Optional<MonoTime> diskRead = Optional.empty();
-  private Optional<String> message = Optional.empty();
   private Optional<Duration> reported = Optional.empty();
 
   SelfFencing(SimulatedDaemon daemon, WatchdogTimer timer) {
     this.daemon = daemon;
     this.machine = daemon.machine();
-    this.disk = daemon.world().sharedDisk();
+    this.runtime = new SimulatedDiskRuntime(daemon);
     this.first = daemon.life();
     this.watchdog =
         new NodeWatchdog(
@@ -62,41 +58,28 @@ final class SelfFencing {
   void use(Definitions definitions) {
     WatchdogPromise promise = WatchdogPromise.of(definitions, machine.name());
     watchdog.relyOn(promise);
-    if (promise == WatchdogPromise.DISK && !watchesDisk) {
-      watchesDisk = true;
-      pollDisk();
+    if (promise == WatchdogPromise.DISK && poller.isEmpty()) {
+      poller =
+          Optional.of(
+              new DiskSlotPoller(runtime, Path.of("fence-disk"), machine.name(), first, () -> {}));
     }
-  }
-
-  private void pollDisk() {
-    if (disk.isReachable(machine)) {
-      diskRead = Optional.of(machine.mono());
-      if (disk.hasMessageFor(machine.name(), first)) {
-        message = Optional.of("a reset message is on the disk");
-        daemon.deliver(new CoreEvent.ForAgreement(new AgreementEvent.ResetMessageRead()));
-      }
-      if (watchdog.isRunning()) {
-        registered = true;
-        disk.promise(
-            machine.name(), new SharedDisk.Promise(first, daemon.life(), watchdog.timeout()));
-      }
-    }
-    daemon.later(POLL, this::pollDisk);
   }
 
   /** Does what the daemon's loop does after each tick. */
   void tick() {
     NodeCore core = daemon.core();
     MonoTime now = machine.mono();
-    boolean readable =
-        !watchesDisk
-            || diskRead.filter(at -> now.before(at.plus(SharedDisk.LOSS_TIMEOUT))).isPresent();
+    boolean readable = poller.map(DiskSlotPoller::readable).orElse(true);
+    Optional<String> message = poller.flatMap(DiskSlotPoller::resetMessage);
     watchdog.tick(
         now,
         new WatchdogFacts(
             core.mayKeepResources(now), holding(core), readable, core.fenceOrdered(), message));
-    Optional<String> access =
-        Optional.of(FenceDiskAccess.of(readable && registered).name()).filter(_ -> watchesDisk);
+    if (message.isPresent()) {
+      daemon.deliver(new CoreEvent.ForAgreement(new AgreementEvent.ResetMessageRead()));
+    }
+    poller.ifPresent(p -> watchdog.resetTime().ifPresent(time -> p.promise(daemon.life(), time)));
+    Optional<String> access = poller.map(p -> p.access().value(core.agreement().format()));
     if (!access.equals(reportedAccess)) {
       reportedAccess = access;
       daemon.deliver(new CoreEvent.AttributeSet(FenceDiskAccess.ATTRIBUTE, access));
@@ -117,9 +100,8 @@ final class SelfFencing {
 
   /** The daemon exits cleanly. */
   void leave(boolean recorded) {
-    if (recorded && disk.isReachable(machine)) {
-      disk.withdrawPromise(machine.name());
-    }
+    runtime.delayExit();
+    poller.ifPresent(p -> p.stop(recorded));
     watchdog.leave(recorded);
   }
 }

@@ -1,26 +1,49 @@
 package ha.simulation.world;
 
-import ha.fencing.device.Target;
-import ha.model.Incarnation;
+import ha.fencing.disk.BlockFile;
+import ha.fencing.disk.FenceDisk;
 import ha.model.NodeName;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The fence disk: for each node, the last reset message and the node's promise to obey it. */
+/**
+ * The blocks and the faults of the disk or NAS on which the product keeps its {@link FenceDisk}.
+ */
 public final class SharedDisk {
   /** A node that has not read its slot for this long treats the disk as lost. */
   public static final Duration LOSS_TIMEOUT = Duration.ofSeconds(5);
 
-  private final Map<NodeName, Incarnation> messages = new HashMap<>();
-  private final Map<NodeName, Promise> promises = new HashMap<>();
+  final BlockFile blocks = new MemoryBlocks();
   private final Set<Machine> cut = new HashSet<>();
+  private WriteFault writeFault = WriteFault.NONE;
 
-  /** Covers the incarnations of one daemon process, from {@code first} to {@code last}. */
-  record Promise(Incarnation first, Incarnation last, Duration watchdog) {}
+  /** The faults of a NAS that still answers reads. */
+  public enum WriteFault {
+    NONE,
+    /** A write fails immediately. */
+    FULL,
+    /** The same, and the file cannot be opened for writing. */
+    READ_ONLY,
+    /** A write arrives, but the soft mount reports an error after some seconds. */
+    TIMES_OUT,
+    /** A write succeeds, but only after every timeout of the product. */
+    STALLS
+  }
+
+  SharedDisk(List<NodeName> nodes) {
+    try {
+      FenceDisk.create(blocks, "simulated", nodes, LOSS_TIMEOUT, World.EPOCH);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   /** Cuts or restores a machine's path to the disk. */
   public void cut(Machine machine, boolean isCut) {
@@ -31,44 +54,43 @@ public final class SharedDisk {
     }
   }
 
-  /** Restores all paths. */
+  public void setWriteFault(WriteFault fault) {
+    writeFault = fault;
+  }
+
+  /** Ends all faults. */
   public void heal() {
     cut.clear();
+    writeFault = WriteFault.NONE;
   }
 
   boolean isReachable(Machine machine) {
     return !cut.contains(machine);
   }
 
-  void send(Target target) {
-    messages.put(target.node(), target.incarnation());
+  WriteFault writeFault() {
+    return writeFault;
   }
 
-  boolean holds(Target target) {
-    return target.incarnation().equals(messages.get(target.node()));
-  }
+  private static final class MemoryBlocks implements BlockFile {
+    private final Map<Integer, Object> records = new HashMap<>();
 
-  /** Whether the daemon that started as incarnation {@code first} is told to reset its node. */
-  boolean hasMessageFor(NodeName node, Incarnation first) {
-    Incarnation meant = messages.get(node);
-    return meant != null && !first.newerThan(meant);
-  }
+    @Override
+    public <T> Optional<T> read(int index, Class<T> type) {
+      return Optional.ofNullable(records.get(index)).map(type::cast);
+    }
 
-  void promise(NodeName node, Promise promise) {
-    promises.put(node, promise);
-  }
+    @Override
+    public void write(int index, Object value) {
+      records.put(index, value);
+    }
 
-  void withdrawPromise(NodeName node) {
-    promises.remove(node);
-  }
+    @Override
+    public boolean isReplaced() {
+      return false;
+    }
 
-  /** The watchdog timeout of the target; empty if that incarnation has promised nothing. */
-  Optional<Duration> watchdogOf(Target target) {
-    Incarnation incarnation = target.incarnation();
-    return Optional.ofNullable(promises.get(target.node()))
-        .filter(p ->
-            incarnation.equals(Incarnation.UNKNOWN)
-                || (!p.first().newerThan(incarnation) && !incarnation.newerThan(p.last())))
-        .map(Promise::watchdog);
+    @Override
+    public void close() {}
   }
 }

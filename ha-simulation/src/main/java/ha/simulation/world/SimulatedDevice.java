@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** A configured fence device of one daemon. A {@link PowerCall} performs its operations. */
+/** A BMC or watchdog device of one daemon. A {@link PowerCall} performs its operations. */
 final class SimulatedDevice implements FenceDevice {
   private final FenceDeviceDefinition definition;
   private final Duration lease;
@@ -38,10 +38,6 @@ final class SimulatedDevice implements FenceDevice {
 
   boolean isBmc() {
     return definition.agent().equals("ipmi");
-  }
-
-  boolean isDisk() {
-    return definition.agent().equals("disk");
   }
 
   /** Starts to wait for the target's reset, unless the device is waiting for it already. */

@@ -15,8 +15,10 @@ import ha.fencing.FenceRequest;
 import ha.fencing.FenceTopology;
 import ha.fencing.FencerSettings;
 import ha.fencing.device.Cause;
+import ha.fencing.device.DeviceBuild;
 import ha.fencing.device.FenceDevice;
 import ha.fencing.device.Target;
+import ha.fencing.disk.DiskDeviceFactory;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.AgreementEvent.PeerPowerChecked.Power;
@@ -26,8 +28,11 @@ import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
+import ha.model.definition.FenceDeviceDefinition;
 import ha.model.detection.ActiveTimeouts;
 import ha.model.plan.PlannedAction.FenceMode;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +40,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** One daemon's fencing: the real state machine, and simulated devices. */
+/** One daemon's fencing: the real state machine and fence disk driver, and simulated devices. */
 final class SimulatedFencing {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration MOMENT = Duration.ofMillis(1);
@@ -46,12 +51,16 @@ final class SimulatedFencing {
   private final Map<Long, PowerCall> calls = new TreeMap<>();
   private final ResetDevices resets;
   private final DeviceChecks checks;
-  private final Map<DeviceId, SimulatedDevice> devices = new TreeMap<>();
+  private final Incarnation first;
+  private final SimulatedDiskRuntime runtime;
+  private final Map<DeviceId, FenceDevice> devices = new TreeMap<>();
 
   SimulatedFencing(World world, SimulatedDaemon daemon) {
     this.world = world;
     this.daemon = daemon;
-    this.resets = new ResetDevices(daemon);
+    this.resets = new ResetDevices();
+    this.first = daemon.life();
+    this.runtime = new SimulatedDiskRuntime(daemon);
     this.checks = new DeviceChecks(daemon, this);
   }
 
@@ -63,7 +72,22 @@ final class SimulatedFencing {
 
   void build(Definitions definitions) {
     Duration lease = ActiveTimeouts.longestLease(definitions);
-    definitions.fenceDevices().forEach((id, d) -> devices.put(id, new SimulatedDevice(d, lease)));
+    definitions.fenceDevices().forEach((id, d) -> devices.put(id, build(d, lease)));
+  }
+
+  private FenceDevice build(FenceDeviceDefinition definition, Duration lease) {
+    if (!definition.has(DeviceTrait.MESSAGE_DISK)) {
+      return new SimulatedDevice(definition, lease);
+    }
+    var factory = new DiskDeviceFactory(daemon.machine().name(), first, lease, runtime);
+    return switch (factory.build(definition, Path.of("/"))) {
+      case DeviceBuild.Built built -> built.device();
+      case DeviceBuild.Rejected rejected -> throw new IllegalStateException(rejected.toString());
+    };
+  }
+
+  private static boolean isBmc(FenceDevice device) {
+    return device instanceof SimulatedDevice simulated && simulated.isBmc();
   }
 
   void know(CoreEffect.WatchdogsChanged known) {
@@ -71,7 +95,7 @@ final class SimulatedFencing {
     checks.soon();
   }
 
-  List<List<SimulatedDevice>> levels(NodeName node) {
+  List<List<FenceDevice>> levels(NodeName node) {
     return FenceTopology.levels(daemon.definitions(), node).stream()
         .map(ids -> ids.stream().map(id -> requireNonNull(devices.get(id))).toList())
         .toList();
@@ -82,11 +106,15 @@ final class SimulatedFencing {
   }
 
   /** Finds out whether the device could fence the node. Nothing is switched. */
-  void check(SimulatedDevice device, NodeName node, Consumer<Boolean> good) {
-    if (device.isBmc()) {
+  void check(FenceDevice device, NodeName node, Consumer<Boolean> good) {
+    Target target = new Target(node, Incarnation.UNKNOWN);
+    if (isBmc(device)) {
       readPower(node, reply -> good.accept(reply.isPresent()));
+    } else if (device instanceof SimulatedDevice) {
+      good.accept(resets.resetWithin(target).isPresent());
     } else {
-      good.accept(resets.obstacle(device, new Target(node, Incarnation.UNKNOWN)).isEmpty());
+      runtime.start(
+          () -> good.accept(device.monitor(target, runtime.deadlineAfter(TIMEOUT)).success()));
     }
   }
 
@@ -118,7 +146,6 @@ final class SimulatedFencing {
     List<List<FenceDevice>> usable =
         levels(order.node()).stream()
             .filter(level -> order.mayUse(level, daemon.definitions()))
-            .map(List::<FenceDevice>copyOf)
             .toList();
     if (usable.isEmpty()) {
       progress(order.request(), new FenceProgress.Failed("", "no usable fence device"));
@@ -174,7 +201,7 @@ final class SimulatedFencing {
 
   /** As {@code Fencer.readSustained}: off only if three or more readings over that time agree. */
   private void readSustained(NodeName node, Duration time, Consumer<Power> then) {
-    if (levels(node).stream().anyMatch(level -> level.getFirst().isBmc())) {
+    if (levels(node).stream().anyMatch(level -> isBmc(level.getFirst()))) {
       Duration pause = Durations.min(time.dividedBy(2), FencerSettings.DEFAULT.watchInterval());
       readRepeatedly(node, 1 + time.dividedBy(pause), pause, then);
     } else {
@@ -218,14 +245,9 @@ final class SimulatedFencing {
   private void carryOut(FenceEffect effect) {
     switch (effect) {
       case FenceEffect.Call call -> {
-        SimulatedDevice device = (SimulatedDevice) call.device();
-        Consumer<FenceEvent> fencer = event -> said(call.target().node(), event);
-        PowerCall begun =
-            device.isBmc()
-                ? new BmcCall(daemon, call, fencer)
-                : new ResetCall(daemon, call, fencer, device, resets);
+        PowerCall begun = create(call, event -> said(call.target().node(), event));
         calls.put(call.number(), begun);
-        if (world.machine(call.target().node()).bmc().isSilent(device.id())) {
+        if (world.machine(call.target().node()).bmc().isSilent(call.device().id())) {
           daemon.later(call.within(), () -> begun.end(Cause.UNREACHABLE, "no answer"));
         } else {
           begun.begin();
@@ -248,6 +270,15 @@ final class SimulatedFencing {
       }
       case FenceEffect.WakeAt(MonoTime moment) -> wakeAt(moment);
     }
+  }
+
+  private PowerCall create(FenceEffect.Call call, Consumer<FenceEvent> fencer) {
+    if (!(call.device() instanceof SimulatedDevice device)) {
+      return new DiskCall(daemon, call, fencer, runtime);
+    }
+    return device.isBmc()
+        ? new BmcCall(daemon, call, fencer)
+        : new ResetCall(daemon, call, fencer, device, resets);
   }
 
   /** A real timer follows the machine's clock, so it never fires early when that clock is slow. */

@@ -38,7 +38,7 @@ public final class World {
   private final Trace trace;
   private final WorldObserver observer;
   private final Network network;
-  private final SharedDisk sharedDisk = new SharedDisk();
+  private final SharedDisk sharedDisk;
   private final SimulatedStorage storage = new SimulatedStorage();
   private final List<Machine> machines = new ArrayList<>();
   private final List<BiPredicate<Machine, PlannedAction.Operation>> traps = new ArrayList<>();
@@ -66,6 +66,7 @@ public final class World {
    */
   public World(Setup setup, Dice dice, Function<World, WorldObserver> observer) {
     this.blueprint = setup.blueprint();
+    this.sharedDisk = new SharedDisk(blueprint.nodes());
     this.weaknesses = setup.weaknesses();
     this.unsafe = setup.unsafe();
     this.trace = new Trace(timeline, setup.traced());
@@ -127,7 +128,7 @@ public final class World {
     return tasks;
   }
 
-  /** Ends the threads and deletes the files of a run with volumes. */
+  /** Ends the threads and deletes the files of a run. */
   public void close() {
     tasks.close();
     volumes.forEach(SimulatedVolume::close);

@@ -118,12 +118,13 @@ public interface DeviceProblems {
   record FenceDiskUnreadable(NodeName node) implements ProblemKind {
     @Override
     public String text() {
-      return node + " cannot read its fence disk";
+      return node + " cannot read its fence disk reliably";
     }
 
     @Override
     public String next() {
-      return "until it can, a server that loses power together with its BMC does not fail over";
+      return "until the disk has worked for a minute, a server that loses power together with its"
+                 + " BMC does not fail over";
     }
 
     @Override
@@ -131,6 +132,28 @@ public interface DeviceProblems {
       return List.of(
           Fix.run("journalctl", "-u", "had", "-g", "fence disk")
               .after("check the NAS or disk; for the cause, run on " + node));
+    }
+  }
+
+  /** A fence disk answers reads, but could not store a fence message. */
+  record FenceDiskUnwritable(NodeName node) implements ProblemKind {
+    @Override
+    public String text() {
+      return node + " cannot write to its fence disk reliably";
+    }
+
+    @Override
+    public String next() {
+      return new FenceDiskUnreadable(node).next();
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.run("journalctl", "-u", "had", "-g", "fence disk")
+              .after(
+                  "check whether the NAS or disk is full, read-only or busy; for the cause, run on "
+                      + node));
     }
   }
 }

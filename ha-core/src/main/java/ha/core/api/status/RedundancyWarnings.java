@@ -3,6 +3,8 @@ package ha.core.api.status;
 import ha.api.Replica;
 import ha.api.ResourceStatus.State;
 import ha.api.StatusProblem;
+import ha.core.api.status.DeviceProblems.FenceDiskUnreadable;
+import ha.core.api.status.DeviceProblems.FenceDiskUnwritable;
 import ha.core.api.status.DeviceProblems.WatchdogTimeoutTooShort;
 import ha.core.api.status.NodeProblems.NodeNeverJoined;
 import ha.core.api.status.NodeProblems.NodeOffline;
@@ -63,18 +65,22 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
       definitions.resources().values().stream()
           .flatMap(r -> unpromoted(r).stream())
           .forEach(found::add);
-      situation.reports().keySet().stream()
-          .filter(node -> FenceDiskAccess.UNREADABLE.isReportedBy(node, situation.record()))
-          .forEach(node ->
-              found.add(
-                  StatusProblem.of(
-                      Severity.WARNING, node, new DeviceProblems.FenceDiskUnreadable(node))));
+      situation.reports().keySet().forEach(node -> fenceDisk(node).ifPresent(found::add));
       found.addAll(DrbdadmFails.in(situation));
       found.addAll(VmCheckStalled.in(situation));
       found.addAll(unsuitableNodes());
       found.addAll(DuplicateHostUuid.in(situation));
     }
     return found;
+  }
+
+  private Optional<StatusProblem> fenceDisk(NodeName node) {
+    if (FenceDiskAccess.UNWRITABLE.isReportedBy(node, situation.record())) {
+      return Optional.of(StatusProblem.of(Severity.WARNING, node, new FenceDiskUnwritable(node)));
+    }
+    return FenceDiskAccess.UNREADABLE.isReportedBy(node, situation.record())
+        ? Optional.of(StatusProblem.of(Severity.WARNING, node, new FenceDiskUnreadable(node)))
+        : Optional.empty();
   }
 
   /** Running resources that could not fail over to a node where they are allowed to run. */
