@@ -36,6 +36,12 @@ def add_nas(lab: StockLab) -> None:
     lab.witness.must("sync")
 
 
+def set_nas_writable(lab: StockLab, writable: bool) -> None:
+    """A read-only export refuses writes as a full ZFS or Btrfs does. A full ext4 would still overwrite the file."""
+    mode = "rw" if writable else "ro"
+    lab.witness.must(f"sed -i 's/(r[ow],/({mode},/' /etc/exports && exportfs -ra && sync")
+
+
 def remove_nas(lab: StockLab) -> None:
     lab.alice.must("hactl apply without-nas.yaml --yes", PATIENCE)
     lab.witness.stop()

@@ -8,6 +8,7 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
+SURVIVOR_IS_RESET = ("power-dip", "forced-quorum")
 MAX_FREEZE = 60  # seconds, for a VM that continues with the default timeouts
 DEFAULT_TIMEOUTS = "default"
 FROZEN = "writes-frozen"
@@ -32,7 +33,7 @@ class Row(NamedTuple):
         return "/".join(filter(None, self))
 
     def required(self) -> Outcome:
-        if self.part == "power-dip":
+        if self.part in SURVIVOR_IS_RESET:
             return Outcome.RESTART
         if self.role != "active":
             return Outcome.CONTINUE
@@ -48,13 +49,15 @@ def rows_of(setup: str, *parts: str) -> list[Row]:
 
 PARTS = ("daemon", "lan", "mains", "server", "direct", "bmc", "disk-hang", "disk-errors")
 # The idle server loses its mains after the tie-breaker has failed, or while it reboots.
-DOUBLE_FAILURES = ("second-failure", "power-dip")
+DOUBLE_FAILURES = ("second-failure", "nas-full", *SURVIVOR_IS_RESET)
 UNPREDICTED = (*DOUBLE_FAILURES, "nas-reboot", "nas-hang")
 # Each setup is made from the previous one.
 ROWS = [
     *rows_of("pair", *PARTS),
     *rows_of("nas", "nas-reboot", "nas-hang", "mains"),
     Row("nas", "second-failure", "idle"),
+    Row("nas", "nas-full", "idle"),
+    Row("nas", "forced-quorum", "idle"),
     *rows_of("witness", "witness", *PARTS),
     Row("witness", "second-failure", "idle"),
     Row("witness", "power-dip", "idle"),
@@ -123,8 +126,8 @@ def violations(row: Row, result: Result) -> list[str]:
         found.append(f"the outcome of the repair is {repair.outcome}")
     # Only a node with VMs gets a grace period.
     is_fenced = (row.part, row.role) in (("daemon", "idle"), ("disk-hang", "active"))
-    fails = is_fenced or row.part in ("server", "mains", "disk-errors", "second-failure")
-    if row.part != "power-dip":
+    fails = is_fenced or row.part in ("server", "mains", "disk-errors", *DOUBLE_FAILURES)
+    if row.part not in SURVIVOR_IS_RESET:
         found += [f"{node} was rebooted" for node in result.rebooted if not fails or node != result.failed_node]
     return found
 

@@ -12,6 +12,7 @@ from stack.failure_table import (
     DEFAULT_TIMEOUTS,
     FROZEN,
     ROWS,
+    SURVIVOR_IS_RESET,
     UNPREDICTED,
     Outcome,
     Phase,
@@ -38,6 +39,9 @@ DEFAULT_MIN_OBSERVATION = 25
 MAX_OBSERVATION = 120
 MAX_SLOW_RECOVERY = 360  # includes hanging-disk-timeout, or the boot of two hosts
 MAX_PACEMAKER_MOVE = 300  # Its shell agents need minutes on a busy machine, which must not count as waiting.
+
+NAS_UNWRITABLE = "fence-disk-unwritable"
+NAS_PROBLEMS = ("fence-disk-unreadable", NAS_UNWRITABLE)
 
 # The fields that identify a part in doctor's "whatIf".
 DOCTOR_PARTS = {
@@ -81,7 +85,7 @@ class Trial:
         if not self.uses_had:
             return bool(pacemaker.is_idle(self.lab))
         status = self.lab.status()
-        if any(problem.get("code") == "fence-disk-unreadable" for problem in status.get("problems", [])):
+        if any(problem.get("code") in NAS_PROBLEMS for problem in status.get("problems", [])):
             return False
         return bool(status.get("settled")) and all(
             node["standing"] == "MEMBER" and all(link["state"] == "UP" for link in node["links"])
@@ -106,6 +110,37 @@ class Trial:
         for entry in entries:
             if wanted.items() <= entry.items():
                 self.result.predicted = entry["vmsOnNode" if victim is active else "vmsOnOtherNodes"]
+
+    def fill_nas_and_lose(self, victim: StockMachine) -> None:
+        lab, survivor = self.lab, self.lab.nodes[layout.other(victim.name)]
+
+        def is_suspended() -> bool:
+            suspended = lab.status(survivor).get("quorum", {}).get("tieBreakerSuspended")
+            return bool(suspended) and NAS_UNWRITABLE in self.problems(survivor)
+
+        failure_setups.set_nas_writable(lab, False)
+        lab.wait("the NAS is reported and suspended", is_suspended, 60, pause=2)
+        if lab.ask(survivor, f"fence test {victim.name}")[0] == 0:
+            raise LabError("hactl fence test approved a NAS that refuses writes")
+        wire_bridges.set_bmc(victim.name, reachable=False)
+        victim.lose_power()
+
+    def force_quorum_without(self, victim: StockMachine) -> None:
+        """The switch shares the victim's power strip, so the survivor loses its peer and the NAS together."""
+        lab, survivor = self.lab, self.lab.nodes[layout.other(victim.name)]
+        wire_bridges.set_bmc(victim.name, reachable=False)
+        wire_bridges.set_cable(layout.WITNESS, "office", plugged=False)
+        victim.lose_power()
+        time.sleep(DEFAULT_MIN_OBSERVATION)
+        survivor.lose_power()  # This replaces the watchdog's reboot, as in the row power-dip.
+        wire_bridges.set_cable(layout.WITNESS, "office", plugged=True)
+        survivor.power("on")
+        lab.wait(f"{survivor.name} answers", lambda: "quorum" in lab.status(survivor), MAX_SLOW_RECOVERY, pause=2)
+        time.sleep(DEFAULT_MIN_OBSERVATION)
+        if lab.status(survivor)["quorum"]["held"] or self.is_steady():
+            raise LabError(f"{survivor.name} did not wait for its peer")
+        options = f"--off {victim.name} --accept-data-loss --reason unplugged --yes"
+        self.run.say(lab.hactl(survivor, f"quorum force {options}", MAX_SLOW_RECOVERY))
 
     def inject(self, victim: StockMachine) -> None:
         match self.row.part:
@@ -133,6 +168,10 @@ class Trial:
                 survivor.lose_power()
                 survivor.power("on")
                 self.lab.witness.power("on")
+            case "nas-full":
+                self.fill_nas_and_lose(victim)
+            case "forced-quorum":
+                self.force_quorum_without(victim)
             case "bmc":
                 wire_bridges.set_bmc(victim.name, reachable=False)
             case "disk-errors":
@@ -174,7 +213,7 @@ class Trial:
     def observe(self, victim: StockMachine, survivor: StockMachine) -> bool:
         """Returns whether the guest works while the fault lasts."""
         is_slow = not self.uses_had and self.row.part != "mains"
-        limit = MAX_SLOW_RECOVERY if self.row.part in ("disk-hang", "power-dip") else MAX_OBSERVATION
+        limit = MAX_SLOW_RECOVERY if self.row.part in ("disk-hang", *SURVIVOR_IS_RESET) else MAX_OBSERVATION
         deadline = time.monotonic() + (MAX_PACEMAKER_MOVE if is_slow else limit)
         time.sleep(MIN_OBSERVATION.get(self.row.part, DEFAULT_MIN_OBSERVATION))
         # The guest still works, but the cluster may be about to move it.
@@ -200,6 +239,8 @@ class Trial:
         if self.row.setup in ("witness", "nas"):
             wire_bridges.set_cable(layout.WITNESS, "office", plugged=True)
             self.lab.witness.power("on")
+        if self.row.part == "nas-full":
+            failure_setups.set_nas_writable(self.lab, True)
         if (self.row.setup, self.row.part) == ("pacemaker", "daemon"):
             # The node has lost its promotion score in the CIB, which would distort the next row.
             self.lab.together(lambda node: node.run("attrd_updater --refresh"))
