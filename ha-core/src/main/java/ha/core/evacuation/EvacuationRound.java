@@ -13,6 +13,7 @@ import ha.core.api.view.ApiView;
 import ha.core.api.view.PlanSummaries;
 import ha.core.controller.plan.Decider;
 import ha.core.controller.plan.EvacuationGuard;
+import ha.core.controller.state.FenceShutdowns;
 import ha.core.controller.state.IndexedDefinitions;
 import ha.core.controller.state.Priorities;
 import ha.model.Durations;
@@ -37,7 +38,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One check of the {@link Evacuator}. It starts at most one migration. */
@@ -237,11 +240,19 @@ final class EvacuationRound {
         .map(EvacuationBlocked::reason);
   }
 
-  /** Migrates the VMs that still work, and then requests the fence that restarts the others. */
+  /** Migrates or shuts down the VMs that still work, and then fences to restart the others. */
   private void leaveHangingDisk(HangingDisks disks, NodeName source, Duration timeout) {
+    SortedMap<ResourceId, Instant> shutdowns = disks.shutdowns();
+    boolean overdue =
+        shutdowns.values().stream().anyMatch(at -> at.plus(timeout).isBefore(view.at()));
     Optional<String> objection = disks.objection(source, decider);
     if (objection.isPresent()) {
       stranded.add(new EvacuationNoTarget(source, objection.get()));
+      // A brief obstacle must not boot the VMs only to shut them down again.
+      if (overdue) {
+        String why = source + " is not fenced: " + objection.get();
+        shutdowns.keySet().forEach(vm -> entries.add(disks.endShutdown(vm, why)));
+      }
       return;
     }
     pending.add(
@@ -249,23 +260,40 @@ final class EvacuationRound {
             source,
             "when its disk has hung for "
                 + Durations.text(timeout)
-                + ", the VMs that still work are migrated and the server is fenced"));
-    if (!timers.keepsHanging(source, timeout)) {
+                + ", the VMs that still work are migrated or shut down, and the server is fenced"));
+    List<MigrationCheck> working =
+        vms.stream()
+            .filter(vm -> vm.runsOn(source) && !disks.isFrozen(vm.vm().id(), source))
+            .collect(Collectors.toCollection(ArrayList::new));
+    boolean stopping = working.removeIf(vm -> shutdowns.containsKey(vm.vm().id()));
+    if (!timers.keepsHanging(source, timeout) || (stopping && !overdue)) {
       return;
     }
+    if (working.isEmpty() && !shutdowns.isEmpty()) {
+      entries.addAll(disks.fence(source));
+    } else {
+      migrateOrShutDown(working, disks, source, timeout);
+    }
+  }
+
+  private void migrateOrShutDown(
+      List<MigrationCheck> working, HangingDisks disks, NodeName source, Duration timeout) {
     List<NodeName> targets =
         view.reports().keySet().stream()
             .filter(node -> !node.equals(source) && !definitions.witnesses().contains(node))
             .toList();
-    List<EvacuationBlocked> left = new ArrayList<>();
     var cause =
         new EvacuationCause(
             "a disk of " + source + " hangs",
             view.at().minus(timeout),
             health.settings().cooldown());
-    for (MigrationCheck vm : vms) {
-      if (isIdle() && vm.runsOn(source) && !disks.isFrozen(vm.vm().id(), source)) {
-        tryToMove(vm, source, targets, cause).ifPresent(left::add);
+    List<LedgerEntry> shutdowns = new ArrayList<>();
+    for (MigrationCheck vm : working) {
+      Optional<EvacuationBlocked> obstacle =
+          isIdle() ? tryToMove(vm, source, targets, cause) : Optional.empty();
+      if (!disks.isMigrating(vm.vm().id())) {
+        String reason = cause.text() + obstacle.map(why -> "; " + why.text()).orElse("");
+        shutdowns.add(FenceShutdowns.request(vm.vm().id(), view.at(), timeout, reason));
       }
     }
     // A VM that was merely idle can hang during its migration.
@@ -273,7 +301,7 @@ final class EvacuationRound {
         timers.keepsHanging(source, timeout.multipliedBy(2))
             && timers.isStuck(disks.migrationProgress(source), timeout);
     if (isIdle() || stuck) {
-      entries.addAll(disks.fence(source, left));
+      entries.addAll(shutdowns.isEmpty() ? disks.fence(source) : shutdowns);
     }
   }
 

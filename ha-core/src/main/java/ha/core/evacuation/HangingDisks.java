@@ -4,13 +4,16 @@ import ha.api.NodeAttributes;
 import ha.api.Replica;
 import ha.core.api.replica.CurrentReplicas;
 import ha.core.api.replica.PeerFencing;
-import ha.core.api.status.EvacuationStatus;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.PlanSummaries;
 import ha.core.api.view.ReplicaReports;
+import ha.core.api.whatif.MemoryCapacity;
 import ha.core.controller.plan.Decider;
+import ha.core.controller.plan.PlanInputs;
+import ha.core.controller.state.FenceShutdowns;
 import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
@@ -19,16 +22,23 @@ import ha.model.definition.PairTopology;
 import ha.model.definition.ResourceDefinition;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
 import ha.model.message.Described;
+import ha.model.plan.Placement;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.vm.MigrationProgress;
+import ha.model.vm.VmOperation.VmMigration;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -127,30 +137,68 @@ public record HangingDisks(ApiView view, Definitions definitions) {
                 "no server with working disks has an up-to-date replica of " + volume.resource());
   }
 
+  /** A VM that would not run after the fence. The shutdowns end with the fence. */
   private Optional<String> stranded(NodeName node, Decider decider) {
-    Plan plan = PlanSummaries.planAfter(fence(node, List.of()), definitions, view, decider);
-    return definitions.primitives().stream()
-        .filter(vm -> vm.agent().has(AgentTrait.VIRTUAL_MACHINE))
-        .map(ResourceDefinition.Primitive::id)
-        .filter(vm ->
-            plan.decisions().stream()
-                .anyMatch(d ->
-                    d.resource().equals(vm)
-                        && d.activeOn().contains(node)
-                        && (d.blocked() || d.to().filter(to -> !to.equals(node)).isEmpty())))
-        .findFirst()
-        .map(vm -> vm + " could not start on another server");
+    List<LedgerEntry> assumed = new ArrayList<>(fence(node));
+    shutdowns().keySet().forEach(vm -> assumed.add(endShutdown(vm, "")));
+    PlanInputs inputs = PlanSummaries.inputsAfter(assumed, definitions, view);
+    Plan plan = inputs.decide(decider);
+    Set<ResourceId> vms =
+        definitions.primitives().stream()
+            .filter(vm -> vm.agent().has(AgentTrait.VIRTUAL_MACHINE))
+            .map(ResourceDefinition.Primitive::id)
+            .collect(Collectors.toSet());
+    Set<ResourceId> placed = placedElsewhere(plan, node);
+    placed.retainAll(vms);
+    Set<ResourceId> stopping = shutdowns().keySet();
+    Optional<String> unplaced =
+        plan.decisions().stream()
+            .filter(d -> vms.contains(d.resource()))
+            .filter(d -> d.activeOn().contains(node) || stopping.contains(d.resource()))
+            .filter(d -> d.blocked() || !placed.contains(d.resource()))
+            .findFirst()
+            .map(d -> d.resource() + " could not start on another server");
+    if (unplaced.isPresent()) {
+      return unplaced;
+    }
+    placed.removeAll(placedElsewhere(MemoryCapacity.enforced(inputs).decide(decider), node));
+    return Optional.of(List.copyOf(placed))
+        .filter(left -> !left.isEmpty())
+        .map(left -> "no other server has enough free capacity for " + Phrases.few(left, 3, ", "));
   }
 
-  List<LedgerEntry> fence(NodeName node, List<EvacuationStatus.EvacuationBlocked> left) {
-    String reason =
-        "its disk hangs"
-            + left.stream().limit(3).map(vm -> "; " + vm.text()).collect(Collectors.joining());
+  private static Set<ResourceId> placedElsewhere(Plan plan, NodeName node) {
+    return plan.placement().stream()
+        .filter(p -> p.role().isActive() && p.node().filter(to -> !to.equals(node)).isPresent())
+        .map(Placement::resource)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
 
+  /** The VMs that are being shut down before a fence, and when that was requested. */
+  SortedMap<ResourceId, Instant> shutdowns() {
+    SortedMap<ResourceId, Instant> all = new TreeMap<>();
+    for (ClusterRecord.OverrideFact fact : view.record().overrides()) {
+      FenceShutdowns.vm(fact).ifPresent(vm -> all.put(vm, fact.since()));
+    }
+    return all;
+  }
+
+  /** A restart would not interrupt a migration, so the fence must not wait for one. */
+  boolean isMigrating(ResourceId vm) {
+    return view.record().operations().stream()
+        .anyMatch(o -> o instanceof VmMigration m && m.resource().equals(vm) && m.holdsLock());
+  }
+
+  LedgerEntry endShutdown(ResourceId vm, String why) {
+    String key = new OperatorOverride.Restart(vm, Optional.empty()).key();
+    return new LedgerEntry.OverrideLifted(view.at(), key, LedgerEntry.CLUSTER, why);
+  }
+
+  List<LedgerEntry> fence(NodeName node) {
     return List.of(
         LedgerEntry.Noted.of(
             view.at(), new HangingDiskFenced(node), Optional.empty(), Optional.of(node)),
         new LedgerEntry.OverrideSet(
-            view.at(), view.fence(node, FenceMode.REBOOT), LedgerEntry.CLUSTER, reason));
+            view.at(), view.fence(node, FenceMode.REBOOT), LedgerEntry.CLUSTER, "its disk hangs"));
   }
 }

@@ -8,6 +8,7 @@ import ha.core.controller.plan.PreparedPlan;
 import ha.core.controller.state.ControllerView;
 import ha.core.controller.state.DaemonAbsence;
 import ha.core.controller.state.FenceRequests;
+import ha.core.controller.state.FenceShutdowns;
 import ha.core.controller.state.Now;
 import ha.membership.ledger.Electorate;
 import ha.model.Formats;
@@ -123,7 +124,9 @@ public final class OverrideExpiry {
     }
     return switch (fact.override()) {
       case OperatorOverride.Restart restart ->
-          leadership.areStopsSettled() && isStopped(restart.resource(), leadership.prepared(), view)
+          leadership.areStopsSettled()
+                  && isStopped(restart.resource(), leadership.prepared(), view)
+                  && !FenceShutdowns.awaitsFence(fact, view.record())
               ? Optional.of("the resource has stopped on all nodes and is starting again")
               : Optional.empty();
       case OperatorOverride.FenceWanted _
