@@ -43,6 +43,18 @@ public final class Handovers {
         : null;
   }
 
+  /**
+   * Whether the instance is promoted already, and its VM runs on the same node and nowhere else.
+   */
+  boolean carriesVm(Resource volume, Resource instance) {
+    Resource vm = vmOfClone.get(volume);
+    return vm != null
+        && !vm.failed
+        && !instance.failed
+        && instance.role == Role.PROMOTED
+        && vm.active.equals(instance.active);
+  }
+
   /** All handovers; valid after placement. */
   public List<Handover> all() {
     return vmOfClone.keySet().stream().flatMap(volume -> of(volume).stream()).toList();

@@ -88,14 +88,18 @@ final class Promotion {
     order.sort(Comparator.comparing(instance -> !staysPromoted(instance)));
     int[] promotedOn = new int[places.facts.nodes.size()];
     int promoted = 0;
+    int unmanaged = 0;
     for (Resource instance : order) {
-      Optional<Reason> refusal = refusal(clone, instance, wanted, promoted, promotedOn);
+      // Maintenance on the target of a migration must not take the volume from the VM (S16).
+      int counted = places.handovers.carriesVm(clone, instance) ? promoted - unmanaged : promoted;
+      Optional<Reason> refusal = refusal(clone, instance, wanted, counted, promotedOn);
       if (refusal.isEmpty()) {
         Node node = places.placeOf(instance);
         if (node != null) {
           promotedOn[node.index]++;
         }
         promoted++;
+        unmanaged += instance.managed ? 0 : 1;
         setRole(instance, Role.PROMOTED, whyPromoted(instance, node));
       } else if (places.placeOf(instance) != null) {
         setRole(instance, Role.UNPROMOTED, refusal.get());
