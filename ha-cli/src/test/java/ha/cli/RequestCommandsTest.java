@@ -271,6 +271,10 @@ class RequestCommandsTest extends CommandTest {
         .contains("✔ the cluster is in maintenance mode");
     assertThat(orders()).last().isEqualTo(maintenance(null, null, true));
 
+    assertThat(run().hactl("maintenance", "on", "bob").out().replaceAll("\\s+", " "))
+        .contains("do not fail over", "hactl maintenance off node/bob && hactl standby bob");
+    assertThat(orders()).last().isEqualTo(maintenance("bob", null, true));
+
     run().hactl("maintenance", "off", "bob");
     assertThat(orders()).last().isEqualTo(maintenance("bob", null, false));
 

@@ -89,5 +89,8 @@ public final class Formats {
   /** From this format on, the cluster may rehearse a failover. */
   public static final int REHEARSALS = 10;
 
+  /** From this format on, a node that leaves in maintenance mode has its Secondaries recorded. */
+  public static final int ABSENT_SECONDARIES = 10;
+
   private Formats() {}
 }

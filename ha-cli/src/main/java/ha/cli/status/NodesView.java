@@ -206,7 +206,7 @@ record NodesView(ClusterStatus status, boolean wide) {
     Line goesOn =
         kept.isEmpty()
             ? Line.EMPTY
-            : Line.of(Tone.WARNING, kept + " running while the daemon is stopped");
+            : Line.of(Tone.WARNING, kept + " running when the daemon stopped");
     return Line.join(
         " · ", List.of(pending, goesOn, version(node), Line.of(Tone.FAINT, node.detail())));
   }

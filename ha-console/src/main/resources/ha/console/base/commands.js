@@ -101,7 +101,8 @@ export const maintenance = (on, { node, resource } = {}) => ({
   label: on ? "Maintenance" : "End maintenance",
   title: `${on ? "Start" : "End"} maintenance mode for ${node ?? resource ?? "the cluster"}`,
   meaning: on
-    ? "Running resources keep running, but the cluster does not recover them if they fail."
+    ? "Running resources keep running, but the cluster does not recover them if they fail." +
+      (node ? ` This does not empty ${node}. Before a shutdown, use Standby instead.` : "")
     : "The cluster starts, stops and recovers the resources again.",
   line: [
     "maintenance",

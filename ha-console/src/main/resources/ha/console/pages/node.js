@@ -2,7 +2,7 @@
 
 import { useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
-import { confirmOff, fence, fenceTest, maintenance } from "../base/commands.js";
+import { confirmOff, fence, fenceTest, maintenance, standby, unstandby } from "../base/commands.js";
 import { counted, el, h } from "../base/dom.js";
 import { may } from "../base/live.js";
 import { allVms, nodeLook } from "../base/looks.js";
@@ -46,8 +46,9 @@ export function NodePage({ status, name }) {
         node.detail && ` · ${node.detail}`,
       ],
       holds && [
+        offer(node.standby ? unstandby(name) : standby(name)),
         offer(maintenance(!node.maintenance, { node: name })),
-        offer(node.standing === "LOST" && confirmOff(name)),
+        offer((node.standing === "LOST" || node.keeps.length > 0) && confirmOff(name)),
         offer(fence(name)),
       ],
     ),

@@ -73,12 +73,26 @@ public sealed interface LedgerEntry {
    */
   record NodeLeft(Instant at, NodeName node, Incarnation incarnation) implements LedgerEntry {}
 
-  /** These unmanaged resources keep running on a node that is about to leave. */
+  /**
+   * These unmanaged resources keep running on a node that is about to leave.
+   *
+   * @param secondaries the volumes among them whose replica is Secondary; from format 10 on
+   */
   record NodeKeeps(
-      Instant at, NodeName node, Incarnation incarnation, SortedSet<ResourceId> resources)
+      Instant at,
+      NodeName node,
+      Incarnation incarnation,
+      SortedSet<ResourceId> resources,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<ResourceId>> secondaries)
       implements LedgerEntry {
     public NodeKeeps {
       resources = Collections.unmodifiableSortedSet(new TreeSet<>(resources));
+      secondaries = secondaries.map(List::copyOf);
+    }
+
+    public NodeKeeps(
+        Instant at, NodeName node, Incarnation incarnation, SortedSet<ResourceId> resources) {
+      this(at, node, incarnation, resources, Optional.empty());
     }
   }
 

@@ -88,7 +88,8 @@ final class RecordUpdate {
       case LedgerEntry.DefinitionsApplied e -> definitionsApplied(e);
       case LedgerEntry.NodeLeft e -> nodeIs(e.node(), e.incarnation(), Standing.LEFT, e.at(), "");
       case LedgerEntry.NodeKeeps e ->
-          ifSameIncarnation(e.node(), e.incarnation(), fact -> fact.keeping(e.resources()));
+          ifSameIncarnation(
+              e.node(), e.incarnation(), fact -> fact.keeping(e.resources(), e.secondaries()));
       case LedgerEntry.SurvivorRecorded _, LedgerEntry.TieBreakerChanged _ -> {}
       case LedgerEntry.NodeWatched e ->
           ifSameIncarnation(e.node(), e.incarnation(), fact -> fact.watched(e.resetWithin()));
@@ -310,7 +311,7 @@ final class RecordUpdate {
       fact = fact.watched(known.resetWithin());
     }
     if (sameIncarnation && standing == Standing.LEFT) {
-      fact = fact.keeping(known.keeps());
+      fact = fact.keeping(known.keeps(), known.secondaries());
     }
     nodes = with(nodes, node, fact);
     keepLasting(node);

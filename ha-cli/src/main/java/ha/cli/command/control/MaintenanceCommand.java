@@ -33,7 +33,8 @@ import picocli.CommandLine.Parameters;
     name = "maintenance",
     description = {
       "Turn maintenance mode on or off for the cluster, a node or a resource.",
-      "In maintenance mode, the cluster does not start, stop or fence anything."
+      "In maintenance mode, the cluster does not start, stop or fence anything.",
+      "Resources stay on their nodes and do not fail over. To empty a node, use 'hactl standby'."
     })
 public final class MaintenanceCommand implements Callable<Integer> {
   private final Context context;
@@ -75,10 +76,22 @@ public final class MaintenanceCommand implements Callable<Integer> {
             target.node(), target.resource(), on, until.moment(context), options.reason()),
         on
             ? Verdict.settled(
-                what
-                    + " is in maintenance mode"
-                    + (name.isEmpty() ? armedWatchdogs(runner.session()) : ""))
+                what + " is in maintenance mode" + consequence(target, runner.session()))
             : status -> handsOn(status, target, what));
+  }
+
+  /** In other products, maintenance mode empties a server so that it can be powered off. */
+  private static String consequence(Target target, Session session) {
+    if (target.node().isPresent()) {
+      return ". Its resources stay there and do not fail over, even if it shuts down. To empty it"
+          + " for a shutdown, run: "
+          + Fix.hactl("maintenance", "off", "node/" + target.node().get()).text()
+          + " && "
+          + Fix.hactl("standby", target.node().get()).text();
+    }
+    return target.resource().isPresent()
+        ? ". It is not restarted and does not fail over"
+        : armedWatchdogs(session) + ". No resource is restarted or fails over";
   }
 
   /** An administrator may be about to work on the switch. */

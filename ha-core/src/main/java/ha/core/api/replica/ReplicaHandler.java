@@ -230,6 +230,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     NodeName node = call.receivedBy();
     NodeName peer = request.peer();
     requireFitToGoOn(resource, node);
+    absent().refuseIfUnknown(resource, peer);
     if (isUnseen(resource, peer)) {
       throw new Refusal(
           RequestError.FENCE_PEER_REFUSED,
@@ -308,7 +309,9 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
       return wait(epoch, "the replica on " + peer + " is no longer marked as outdated");
     }
     if (DaemonAbsence.is(situation.record().node(peer))) {
-      return wait(epoch, peer + " left the cluster, but its resources are still running");
+      return absent().isSecondary(resource, peer)
+          ? new FencePeerAnswer(Word.OUTDATED, epoch, "the replica on " + peer + " is outdated")
+          : wait(epoch, peer + " left the cluster, but its resources are still running");
     }
     return switch (situation.standing(peer)) {
       case FENCED, LEFT -> new FencePeerAnswer(Word.OFF, epoch, peer + " is off");
@@ -325,6 +328,10 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     return unknown || isWritable(resource, peer)
         ? wait(epoch, "the replica on " + peer + " is promoted, or its state is unknown")
         : new FencePeerAnswer(Word.OUTDATED, epoch, "the replica on " + peer + " is outdated");
+  }
+
+  private AbsentReplicas absent() {
+    return new AbsentReplicas(situation, definitions, call.receivedBy());
   }
 
   /** Log positions only grow, so a later mark has a greater epoch. */
@@ -346,7 +353,8 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
   private boolean isWritable(ResourceId resource, NodeName node) {
     NodeReport report = situation.reports().get(node);
     if (report == null) {
-      return situation.record().node(node).keeps().contains(new ResourceId(resource.base()));
+      return situation.record().node(node).keeps().contains(new ResourceId(resource.base()))
+          && !absent().isSecondary(resource, node);
     }
     boolean promoted =
         switch (InstanceStates.of(report, resource.base())) {

@@ -13,6 +13,7 @@ import ha.core.api.status.ServiceProblems.ResourceNotPromoted;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.ForbiddenNodes;
 import ha.core.api.view.InstanceStates;
+import ha.core.controller.state.DaemonAbsence;
 import ha.core.controller.state.WatchdogReport;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -69,6 +70,7 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
               found.add(
                   StatusProblem.of(
                       Severity.WARNING, node, new DeviceProblems.FenceDiskUnreadable(node))));
+      found.addAll(NodeStateUnknown.in(situation));
       found.addAll(DrbdadmFails.in(situation));
       found.addAll(VmCheckStalled.in(situation));
       found.addAll(unsuitableNodes());
@@ -187,13 +189,15 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
     List<State> states =
         situation.reports().values().stream().map(r -> InstanceStates.of(r, name)).toList();
     boolean runs = states.contains(State.STARTED) || states.contains(State.UNPROMOTED);
-    return !runs || states.contains(State.PROMOTED) || states.contains(State.UNKNOWN)
+    ResourceId id = new ResourceId(name);
+    boolean unknown =
+        states.contains(State.UNKNOWN)
+            || situation.record().nodes().values().stream()
+                .filter(DaemonAbsence::is)
+                .anyMatch(absent -> absent.keeps().contains(id) && !absent.keepsSecondary(id));
+    return !runs || states.contains(State.PROMOTED) || unknown
         ? Optional.empty()
-        : Optional.of(
-            warning(
-                new ResourceId(name),
-                Optional.empty(),
-                new ResourceNotPromoted(new ResourceId(name), why(name))));
+        : Optional.of(warning(id, Optional.empty(), new ResourceNotPromoted(id, why(name))));
   }
 
   private static Optional<String> said(ResourceDefinition resource, String option) {

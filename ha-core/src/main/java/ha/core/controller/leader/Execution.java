@@ -6,6 +6,7 @@ import ha.core.controller.event.Step;
 import ha.core.controller.plan.PreparedPlan;
 import ha.core.controller.plan.Transition;
 import ha.core.controller.state.ControllerView;
+import ha.core.controller.state.DaemonAbsence;
 import ha.core.controller.state.DeferredAction;
 import ha.core.controller.state.InFlight;
 import ha.core.controller.state.IncomingMigration;
@@ -57,6 +58,7 @@ final class Execution {
   private final Term term;
   private final boolean withdraws;
   private final boolean recordsCauses;
+  private final boolean recordsSecondaries;
   private final SortedMap<NodeName, MonoTime> released = new TreeMap<>();
   private final LeaderFences fences;
   private final PendingEntries entries;
@@ -80,6 +82,7 @@ final class Execution {
     this.term = leading.term();
     this.withdraws = leading.format() >= Formats.WITHDRAWN_ORDERS;
     this.recordsCauses = leading.format() >= Formats.FAILURE_LIMITS;
+    this.recordsSecondaries = leading.format() >= Formats.ABSENT_SECONDARIES;
     this.fences = fences;
     this.entries = entries;
   }
@@ -426,12 +429,16 @@ final class Execution {
     TreeSet<ResourceId> keeps = new TreeSet<>();
     member.history().active().forEach(active -> keeps.add(new ResourceId(active.base())));
     NodeFact fact = view.record().node(node);
-    if (fact.keeps().equals(keeps)) {
+    Optional<List<ResourceId>> secondaries =
+        Optional.of(DaemonAbsence.secondaries(node, member.history(), view))
+            .filter(volumes -> recordsSecondaries && !volumes.isEmpty());
+    if (fact.keeps().equals(keeps) && fact.secondaries().equals(secondaries)) {
       return true;
     }
     if (entries.isEmpty()) {
       entries.append(
-          new LedgerEntry.NodeKeeps(step.wall(), node, member.incarnation(), keeps), step);
+          new LedgerEntry.NodeKeeps(step.wall(), node, member.incarnation(), keeps, secondaries),
+          step);
     }
     return false;
   }
