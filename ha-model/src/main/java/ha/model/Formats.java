@@ -92,5 +92,8 @@ public final class Formats {
   /** From this format on, a node may report that its fence disk is unwritable, and refuse NFS 4. */
   public static final int FENCE_DISK_WRITES = 10;
 
+  /** From this format on, a node that leaves in maintenance mode has its Secondaries recorded. */
+  public static final int ABSENT_SECONDARIES = 10;
+
   private Formats() {}
 }
