@@ -146,6 +146,7 @@ final class RecordedPlansTest {
                   List.of(TestLeader.ALICE, BOB), PatchDetail.PatchMode.UPDATE));
       case DRILL -> upgraded(drill());
       case REHEARSAL -> rehearsal();
+      case REPLACE_SERVER -> replacement();
       case RENAME_VM -> {
         cluster.stop(WEB);
         yield upgraded(new VolumeRequest.RenameVm(WEB, NEW));
@@ -193,6 +194,11 @@ final class RecordedPlansTest {
       case SYNC_IMAGE -> new VolumeRequest.SyncImage(image(), BOB, false);
       case REMOVE_IMAGE -> new VolumeRequest.RemoveImage(image());
     };
+  }
+
+  private VolumeRequest replacement() {
+    leader.rehearsals = true;
+    return new VolumeRequest.ReplaceServer(BOB, Optional.of("/dev/sdb"));
   }
 
   private VolumeRequest rehearsal() {

@@ -78,7 +78,12 @@ public final class JobDraft {
     }
   }
 
-  void displace(Job other) {
+  /** Refuses unless all active jobs give way to one that takes a server down. */
+  public void lockServers() throws Refusal {
+    context.locks().admitToServers().forEach(this::displace);
+  }
+
+  private void displace(Job other) {
     if (JobLeader.obstacleToCancel(other).isEmpty() && !other.stopsAfterStep()) {
       Job canceled = new JobUpdate(other, context.at()).canceled(Job.GAVE_WAY);
       entries.add(new LedgerEntry.JobChanged(context.at(), canceled, ""));

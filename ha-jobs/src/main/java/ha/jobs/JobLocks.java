@@ -74,10 +74,7 @@ public record JobLocks(JobTypes types, List<Job> jobs) {
    * Like {@link #admit}, for the lock on the servers. This check needs no plan, so the planner does
    * not get to report the half-done work of another job as missing redundancy.
    */
-  List<Job> admitToServers(JobType<?> type) throws Refusal {
-    if (type.serverLock().isEmpty()) {
-      return List.of();
-    }
+  List<Job> admitToServers() throws Refusal {
     for (Job other : jobs) {
       if (!givesWay(other)) {
         throw LockScope.busy(VolumeError.OTHER_JOB_ACTIVE, other, "running");
@@ -136,7 +133,11 @@ public record JobLocks(JobTypes types, List<Job> jobs) {
   }
 
   private Optional<LockScope.AllServers> serverLock(Job job) {
-    return types.owners(job.plan()).flatMap(type -> type.serverLock().stream()).findFirst();
+    return types
+        .owners(job.plan())
+        .flatMap(type -> type.serverLock().stream())
+        .filter(lock -> lock.isHeldBy().test(job))
+        .findFirst();
   }
 
   private boolean isAhead(Job other, Job job, Claim wanted) {

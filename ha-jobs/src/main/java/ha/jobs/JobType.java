@@ -181,7 +181,9 @@ public final class JobType<R extends VolumeRequest> {
     if (!draft.context().supports(format)) {
       throw new Refusal(unsupported);
     }
-    draft.context().locks().admitToServers(this).forEach(draft::displace);
+    if (serverLock().isPresent()) {
+      draft.lockServers();
+    }
     return planner.apply(draft, request.cast(asked));
   }
 

@@ -55,6 +55,11 @@ public final class JobUpdate {
         JobResult.NONE);
   }
 
+  /** For a leader's step that a request completes. */
+  public Job completedByRequest() {
+    return done(Optional.empty(), JobResult.NONE);
+  }
+
   Job progressed(int value) {
     percent = Optional.of(Math.clamp(value, 0, 100));
     return build();

@@ -7,6 +7,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.job.Job;
+import ha.model.job.JobDetail;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
@@ -63,6 +64,14 @@ public record LeaderStep(JobContext context, Job job) {
   private LedgerEntry lifted(ClusterRecord.OverrideFact fact) {
     return new LedgerEntry.OverrideLifted(
         context.at(), fact.override().key(), job.author(), job.label());
+  }
+
+  /** The entry that changes the job's detail; empty if that is unchanged. */
+  public List<LedgerEntry> amend(JobDetail detail) {
+    Job next = job.with(detail);
+    return next.equals(job)
+        ? List.of()
+        : List.of(new LedgerEntry.JobChanged(context.at(), next, ""));
   }
 
   public List<LedgerEntry> configure(String yaml) throws Refusal {

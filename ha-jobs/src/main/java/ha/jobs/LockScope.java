@@ -31,8 +31,16 @@ public sealed interface LockScope {
    * @param gates the leader's steps at which it waits. Their handlers ask {@link JobLocks#blocker},
    *     so that they can still fail meanwhile.
    * @param admitsSchedules true for a job during which scheduled jobs may start
+   * @param isHeldBy false for a job that continues after its last step that takes a server down
    */
-  record AllServers(Set<JobAction> gates, Predicate<JobPlan> admitsSchedules) implements LockScope {
+  record AllServers(
+      Set<JobAction> gates, Predicate<JobPlan> admitsSchedules, Predicate<Job> isHeldBy)
+      implements LockScope {
+    /** A lock that each job holds until its end. */
+    public AllServers(Set<JobAction> gates, Predicate<JobPlan> admitsSchedules) {
+      this(gates, admitsSchedules, _ -> true);
+    }
+
     @Override
     public Function<Job, List<?>> usedBy() {
       return _ -> List.of("servers");

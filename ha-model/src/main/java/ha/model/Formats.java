@@ -89,5 +89,8 @@ public final class Formats {
   /** From this format on, the cluster may rehearse a failover. */
   public static final int REHEARSALS = 10;
 
+  /** From this format on, the replacement of a server is a job. */
+  public static final int REPLACEMENTS = 10;
+
   private Formats() {}
 }

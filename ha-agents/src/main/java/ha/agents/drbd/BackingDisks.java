@@ -159,7 +159,7 @@ final class BackingDisks {
             && !drbd.isMisconfigured()
         ? new AgentResult.Failed(
             failed.kind(),
-            "%s; if the disk is missing or damaged, run: hactl volume replace-disk %s --node %s"
+            "%s; if the disk is missing or damaged, and the other replica is up to date, run: hactl volume replace-disk %s --node %s"
                 .formatted(failed.reason(), drbd.name(), call.node()))
         : result;
   }

@@ -412,6 +412,29 @@ public sealed interface VolumeRequest {
   }
 
   /**
+   * Replaces a server, and powers it off first if it is online. If that replacement is already
+   * active, the answer has its job, which tries its volumes again. It needs format 10.
+   *
+   * @param disk the blank data disk of the new server
+   */
+  record ReplaceServer(NodeName node, Optional<String> disk) implements VolumeRequest {
+    @Override
+    public Optional<VmHost.VmQuery> vmQuery() {
+      return Optional.of(
+          new VmHost.VmQuery(Optional.empty(), Optional.empty(), Optional.empty(), false));
+    }
+  }
+
+  /**
+   * Starts no job. Gives the place of the replaced server to one with another name. {@code yaml} is
+   * the revision {@code base} with that name, and with {@code votes: 0}. It needs format 10.
+   */
+  record AdmitSuccessor(NodeName node, long base, String yaml) implements VolumeRequest {}
+
+  /** The leader's request for one volume of the active replacement. It needs format 10. */
+  record ContinueReplacement(ResourceId name, StorageTarget target) implements VolumeRequest {}
+
+  /**
    * Tests two servers with a temporary VM. It needs format 9.
    *
    * @param last the server that is powered off last, because a person follows the job there

@@ -157,42 +157,51 @@ public final class InitCommand implements Callable<Integer> {
       SetupQuestions questions, NewNode machine, HostFacts here, ClusterYaml cluster)
       throws SetupFailure {
     boolean wasAlone = cluster.inForce() && new Session(context).definitions().nodes().size() == 1;
-    if (cluster.inForce()) {
-      Session session = new Session(context);
-      dialogue.say(
-          RunningCluster.letsIn(
-              session.definitions().nodes().keySet(), RunningCluster.away(session.status())));
-    } else {
-      new FirstServer(questions, machine, here).prepare();
-    }
     Optional<String> joined =
-        letIn(
-            open(questions, here, cluster),
-            "the other server",
-            "hactl join ",
-            applicant -> admitServer(questions, machine, here, cluster, applicant));
+        cluster.inForce() ? replacement.joined(new Session(context)) : Optional.empty();
+    if (joined.isEmpty()) {
+      prepareJoin(new FirstServer(questions, machine, here), cluster);
+      joined =
+          letIn(
+              open(questions, here, cluster),
+              "the other server",
+              "hactl join ",
+              applicant -> admitServer(questions, machine, here, cluster, applicant));
+    }
     if (joined.isEmpty()) {
       return ExitCode.FAILED;
     }
     SetupCheck check = new SetupCheck(context, questions);
-    if (replacement.renames(joined.get())) {
-      dialogue.say(
-          "If this command ends early, remove any 'votes: 0' with hactl config edit, and run: hactl"
-              + " volume replicate");
-    }
     check.awaitWhole();
-    if (wasAlone || replacement.renames(joined.get())) {
+    if (wasAlone || replacement.mustGrantVote(joined.get())) {
       cluster.write(
           new SecondVote(joined.get()).grantedIn(cluster.read()), joined.get() + " gets its vote");
     }
     if (cluster.inForce()) {
-      check.tellOthers(joined.get(), machine.read("secrets/" + joined.get() + "-bmc").orElse(""));
+      String name = joined.get();
+      machine.read("secrets/" + name + "-bmc").ifPresent(secret -> check.tellOthers(name, secret));
       int code = replacement.replicate(context, dialogue, joined.get());
       if (code != ExitCode.OK) {
         return code;
       }
     }
     return check.of(here.name(), joined.get());
+  }
+
+  private void prepareJoin(FirstServer server, ClusterYaml cluster) throws SetupFailure {
+    if (!cluster.inForce()) {
+      server.prepare();
+      return;
+    }
+    Session session = new Session(context);
+    dialogue.say(
+        replacement
+            .server(session)
+            .map(old -> "The server that joins replaces " + old + ", and can have any name")
+            .orElseGet(() ->
+                RunningCluster.letsIn(
+                    session.definitions().nodes().keySet(),
+                    RunningCluster.away(session.status()))));
   }
 
   private int startAlone(FirstServer server, ClusterYaml cluster) throws SetupFailure {
@@ -262,7 +271,7 @@ public final class InitCommand implements Callable<Integer> {
       throw new SetupFailure(
           SetupCode.JOIN_TIMED_OUT,
           door.guessed() ? "too many wrong codes were tried" : "no server joined in time",
-          "to get a new code, run: hactl init");
+          "to get a new code, run: " + replacement.command());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();

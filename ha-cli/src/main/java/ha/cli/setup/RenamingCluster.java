@@ -3,9 +3,14 @@ package ha.cli.setup;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.Endpoints;
+import ha.api.job.VolumeRequest;
+import ha.cli.CommandFailure;
+import ha.cli.command.volume.JobOptions;
+import ha.cli.command.volume.JobStarter;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ledger.Revision;
+import ha.model.message.Fix;
 import ha.model.vm.VmRecord;
 import ha.model.yaml.syntax.Finding;
 import ha.setup.ClusterYaml;
@@ -17,8 +22,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A running cluster as it will be when a server has taken over the entry of another one. */
-record RenamingCluster(RunningCluster cluster, NodeRename rename, Revision base)
+/**
+ * A running cluster as it will be when a server has taken over the entry of another one.
+ *
+ * @param recorded whether the replacement is a job
+ */
+record RenamingCluster(RunningCluster cluster, NodeRename rename, Revision base, boolean recorded)
     implements ClusterYaml {
   @Override
   public String read() throws SetupFailure {
@@ -30,6 +39,10 @@ record RenamingCluster(RunningCluster cluster, NodeRename rename, Revision base)
    */
   @Override
   public void write(String text, String why) throws SetupFailure {
+    if (recorded) {
+      admit(text);
+      return;
+    }
     ApplyAnswer answer =
         cluster
             .session()
@@ -46,6 +59,16 @@ record RenamingCluster(RunningCluster cluster, NodeRename rename, Revision base)
           SetupCode.SETUP_CONFIG_INVALID,
           Phrases.list(answer.findings().stream().map(Finding::message).toList()),
           "hactl config edit");
+    }
+  }
+
+  private void admit(String text) throws SetupFailure {
+    var request = new VolumeRequest.AdmitSuccessor(new NodeName(rename.to()), base.number(), text);
+    try {
+      new JobStarter(cluster.context(), new JobOptions()).send(request, false);
+    } catch (CommandFailure e) {
+      throw new SetupFailure(
+          SetupCode.SETUP_CONFIG_INVALID, e.error().message(), Fix.text(e.error().fixes()));
     }
   }
 

@@ -1,44 +1,46 @@
 package ha.cli.setup;
 
 import ha.api.Endpoints;
-import ha.api.ReplicatedVolumes;
-import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.api.job.VolumeRequest;
-import ha.cli.CommandFailure;
-import ha.cli.Consent;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.volume.JobFollower;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
+import ha.model.Durations;
 import ha.model.NodeName;
-import ha.model.Phrases;
-import ha.model.definition.Definitions;
-import ha.model.job.PatchDetail;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.ReplacementDetail;
 import ha.model.snapshot.Standing;
-import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.setup.ClusterYaml;
 import ha.setup.Dialogue;
 import ha.setup.NodeRename;
 import ha.setup.SetupFailure;
-import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
+import ha.vm.replace.ReplacementProgress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options and the additional steps of {@code hactl init --replace}. */
+/** The options of {@code hactl init --replace}. It starts or resumes the job, and follows it. */
 final class ServerReplacement {
+  /** A server that has just joined causes obstacles that end sooner. */
+  private static final Duration LASTING = Duration.ofMinutes(2);
+
   @Option(
       names = "--replace",
       paramLabel = "NODE",
       description =
           "Replace this server with a new or reinstalled one of any name, and copy the volumes to"
               + " it. If the old server is online, its VMs are migrated and it is powered off"
-              + " first.")
+              + " first. The cluster finishes the replacement, and the same command gives a new"
+              + " join code.")
   private @Nullable NodeName old;
 
   @Option(
@@ -51,10 +53,18 @@ final class ServerReplacement {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "With --replace: power off the old server without a confirmation.")
+      description =
+          "With --replace: power off the old server, and give up the data that only it has, without"
+              + " a confirmation.")
   private boolean yes;
 
-  /** Makes sure that the old server is off and is no longer needed. False if that has failed. */
+  /** The last known state. Absent without a replacement, and before format 10. */
+  private @Nullable Job job;
+
+  /**
+   * Starts or resumes the replacement, and waits until the old server is off. False if that has
+   * failed. Without {@code --replace}, it only resumes an active one.
+   */
   boolean prepare(Context context, boolean possible) throws SetupFailure {
     if (old == null ? disk != null : !possible) {
       throw new SetupFailure(
@@ -64,89 +74,103 @@ final class ServerReplacement {
               : "--replace needs a running cluster, and cannot be combined with another setup",
           "on the server that stays, run: hactl init --replace NODE");
     }
-    if (old == null) {
+    Optional<Job> active =
+        possible
+            ? new Session(context)
+                .attempt(Endpoints.JOBS)
+                .done()
+                .flatMap(all -> ReplacementDetail.active(all.jobs()))
+            : Optional.empty();
+    Job started;
+    if (active.isPresent()) {
+      started = resume(context, active.get());
+    } else if (old == null) {
       return true;
-    }
-    Session session = new Session(context);
-    List<NodeName> others = new ArrayList<>(session.definitions().servers());
-    others.remove(session.here());
-    if (!others.contains(old)) {
-      throw new SetupFailure(
-          SetupCode.NODE_NOT_REPLACEABLE,
-          "'%s' is not one of the other servers (%s)".formatted(old, Phrases.list(others)),
-          "run the command on a server that stays; if the new server has already joined, remove any"
-              + " 'votes: 0' from its entry with hactl config edit, and run: hactl volume"
-              + " replicate");
-    }
-    requireCurrentData(session, old);
-    if (session.status().node(old).orElseThrow().standing() == Standing.MEMBER
-        && !retire(context, old)) {
-      return false;
-    }
-    Optional<PreflightIssue> refusal =
-        PreflightIssue.refusal(new RunningCluster(context, session).against(old.value()));
-    if (refusal.isPresent()) {
-      throw new SetupFailure(refusal.get());
-    }
-    requireCurrentData(session, old);
-    return true;
-  }
-
-  private boolean retire(Context context, NodeName node) {
-    JobStarter jobs = new JobStarter(context, new JobOptions());
-    var request = new VolumeRequest.PatchServers(List.of(node), PatchDetail.PatchMode.RETIRE);
-    List<String> consequences = new ArrayList<>();
-    try {
-      consequences.addAll(jobs.send(request, true).warnings());
-    } catch (CommandFailure e) {
-      context
-          .err()
-          .println(
-              "If " + node + " cannot be repaired, shut it down yourself, and repeat the command.");
-      throw e;
-    }
-    consequences.add(
-        "This migrates the VMs away from %s, disables its daemon, and powers it off. Until the new server is in sync, nothing can fail over to it."
-            .formatted(node));
-    consequences.add(
-        "If the new server has an older CPU or one from another vendor, the VMs will need a"
-            + " restart. The join checks that.");
-    consequences.add(
-        "To undo this before a new server has joined, boot %s, and run there: systemctl enable --now had"
-            .formatted(node));
-    new Consent(context, yes).ask(consequences, "Power off " + node + "?");
-    return jobs.run(request) == ExitCode.OK;
-  }
-
-  /** The old server's disks may have the only current data (safety rule S15). */
-  private static void requireCurrentData(Session session, NodeName node) throws SetupFailure {
-    List<String> current =
-        session.ask(Endpoints.VOLUMES).volumes().stream()
-            .filter(volume -> !volume.current().isEmpty())
-            .map(ReplicatedVolumes.Volume::resource)
-            .toList();
-    for (ManagedVolume volume : session.ask(Endpoints.MANAGED_VOLUMES).volumes()) {
-      if (volume.complete()
-          && volume.on(node).isPresent()
-          && !current.contains(volume.name().value())) {
-        throw new SetupFailure(
-            SetupCode.NODE_NOT_REPLACEABLE,
-            "no other server has a running, current replica of " + volume.name(),
-            "keep the data disk of %s, and check hactl drbd status; to let a reinstalled %1$s join with that disk, run hactl init without --replace"
-                .formatted(node));
+    } else {
+      ReplacementPreview preview = new ReplacementPreview(context, old, yes);
+      Optional<Job> recorded = preview.start(device());
+      if (recorded.isEmpty()) {
+        return preview.retireWithoutJob();
       }
+      started = recorded.get();
     }
+    context.print(
+        context
+            .page()
+            .add(
+                "The cluster runs %s, also if this command ends. To continue, run: %s"
+                    .formatted(started.label(), command(started))));
+    JobFollower follower = new JobFollower(context);
+    Job now = follower.await(started, Durations.MAX, one -> !one.hasAhead(JobAction.LIFT_MOVES));
+    job = now;
+    return now.state().isActive() || follower.follow(now) == ExitCode.OK;
   }
 
-  boolean renames(String joined) {
-    return old != null && !old.value().equals(joined);
+  private Job resume(Context context, Job active) throws SetupFailure {
+    ReplacementDetail detail = ReplacementDetail.of(active);
+    if (old != null && active.isAt(JobAction.WAIT_FOR_NEW_SERVER)) {
+      new ReplacementPreview(context, old, yes).requireCurrentData();
+    }
+    var request = new VolumeRequest.ReplaceServer(old == null ? detail.node() : old, device());
+    return new JobStarter(context, new JobOptions()).send(request, false).job().orElseThrow();
+  }
+
+  /** Like {@code hactl volume replicate}, the option also accepts {@code NODE=DEVICE}. */
+  private Optional<String> device() {
+    return Optional.ofNullable(disk)
+        .map(text -> text.startsWith("/") ? text : text.substring(text.indexOf('=') + 1));
+  }
+
+  /** The command that gives a new join code. */
+  String command() {
+    if (job != null) {
+      return command(job);
+    }
+    return "hactl init"
+        + (old == null ? "" : " --replace " + old)
+        + (disk == null ? "" : " --disk " + disk);
+  }
+
+  private static String command(Job job) {
+    return "hactl init --replace " + ReplacementDetail.of(job).node();
+  }
+
+  /** The name of the replaced server in the configuration. A join can change it. */
+  Optional<NodeName> server(Session session) {
+    if (job != null) {
+      job = session.ask(Endpoints.JOBS).job(job.id()).orElse(job);
+      return Optional.of(ReplacementDetail.of(job).server());
+    }
+    return Optional.ofNullable(old);
+  }
+
+  /** Present if the new server has joined before this command started. */
+  Optional<String> joined(Session session) {
+    return server(session)
+        .filter(name ->
+            (job != null && !ReplacementProgress.awaitsJoin(job))
+                || session
+                    .status()
+                    .node(name)
+                    .filter(node -> node.standing() == Standing.MEMBER)
+                    .isPresent())
+        .map(NodeName::value);
+  }
+
+  /** True if no job gives the new server its vote. */
+  boolean mustGrantVote(String joined) {
+    return job == null && old != null && !old.value().equals(joined);
   }
 
   ClusterYaml viewFor(String joining, ClusterYaml cluster, Dialogue dialogue) {
-    if (old == null || !renames(joining) || !(cluster instanceof RunningCluster running)) {
+    if (!(cluster instanceof RunningCluster running)) {
       return cluster;
     }
-    if (running.session().status().node(old).orElseThrow().fenceDevices().size() > 1) {
+    NodeName from = server(running.session()).orElse(null);
+    if (from == null || from.value().equals(joining)) {
+      return cluster;
+    }
+    if (running.session().status().node(from).orElseThrow().fenceDevices().size() > 1) {
       dialogue.say(
           joining
               + " gets only its BMC as a fence device. Afterward, set up its other fencing levels"
@@ -154,21 +178,20 @@ final class ServerReplacement {
     }
     return new RenamingCluster(
         running,
-        new NodeRename(old.value(), joining),
-        running.session().revision(Optional.empty()));
+        new NodeRename(from.value(), joining),
+        running.session().revision(Optional.empty()),
+        job != null);
   }
 
-  /** Gives the server that has joined its replicas, or names the command for that. */
+  /** Waits until the server that has joined has its replicas, or names the command for that. */
   int replicate(Context context, Dialogue dialogue, String joined) {
+    if (job != null) {
+      return follow(context, dialogue, job);
+    }
     Session session = new Session(context);
-    Definitions definitions = session.definitions();
-    ManagedVolumeList managed =
-        session
-            .attempt(Endpoints.MANAGED_VOLUMES)
-            .done()
-            .orElse(new ManagedVolumeList(List.of(), List.of()));
     List<String> volumes =
-        managed.volumes().stream()
+        session.attempt(Endpoints.MANAGED_VOLUMES).done().stream()
+            .flatMap(managed -> managed.volumes().stream())
             .filter(ManagedVolume::complete)
             .filter(volume ->
                 volume.isSingle()
@@ -183,20 +206,39 @@ final class ServerReplacement {
         "To give %s its replicas, run: hactl %s (with --disk DEVICE for a blank disk)"
             .formatted(joined, String.join(" ", words));
     words.addAll(disk == null ? List.of() : List.of("--disk", disk));
-    words.addAll(definitions.servers().size() > 2 ? volumes : List.of());
+    words.addAll(session.definitions().servers().size() > 2 ? volumes : List.of());
     int code = old == null ? ExitCode.OK : NestedCommand.run(context, words);
     if (old == null || code != ExitCode.OK) {
       dialogue.say(again);
-      return code;
-    }
-    // The entries of these VMs no longer name the old server.
-    for (VmRecord vm : managed.vms()) {
-      if (renames(joined)
-          && !definitions.vms().getOrDefault(vm.name(), vm.spec()).equals(vm.spec())) {
-        code =
-            Math.max(code, NestedCommand.run(context, List.of("vm", "apply", vm.name().value())));
-      }
     }
     return code;
+  }
+
+  /** Gives up at an obstacle that needs a person. The job keeps trying. */
+  private static int follow(Context context, Dialogue dialogue, Job start) {
+    dialogue.say("To see the progress of each volume, run: hactl jobs");
+    JobFollower follower = new JobFollower(context);
+    Job now = start;
+    while (now.state().isActive()) {
+      now = follower.await(now, Durations.MAX, one -> !obstacles(one).isEmpty());
+      List<String> seen = obstacles(now);
+      seen.forEach(text -> dialogue.say("Waiting for " + text));
+      now = follower.await(now, LASTING, one -> !obstacles(one).equals(seen));
+      if (now.state().isActive() && obstacles(now).equals(seen)) {
+        dialogue.say(
+            "The cluster keeps trying. Fix the cause, or name another disk with --disk, and run: "
+                + command(now));
+        return ExitCode.FAILED;
+      }
+    }
+    return follower.follow(now);
+  }
+
+  private static List<String> obstacles(Job job) {
+    return job.state().isActive()
+        ? ReplacementDetail.of(job).obstacles().stream()
+            .map(ReplacementDetail.ReplacementObstacle::text)
+            .toList()
+        : List.of();
   }
 }

@@ -75,6 +75,34 @@ public record Job(
     return "job " + id + " (" + plan.title() + ")";
   }
 
+  /** For a job whose detail records its progress. */
+  public Job with(JobDetail detail) {
+    return new Job(
+        id,
+        plan.with(detail),
+        author,
+        started,
+        changed,
+        state,
+        position,
+        waitingFor,
+        percent,
+        canceledBy,
+        failures,
+        result);
+  }
+
+  /** True if the job is active, and its current step has this action. */
+  public boolean isAt(JobAction action) {
+    return step().filter(step -> step.action() == action).isPresent();
+  }
+
+  /** True if the job is running, and has yet to finish a step with this action. */
+  public boolean hasAhead(JobAction action) {
+    return state == JobState.RUNNING
+        && plan.steps().stream().skip(position).anyMatch(step -> step.action() == action);
+  }
+
   public StepId stepId() {
     return new StepId(id, state, position);
   }

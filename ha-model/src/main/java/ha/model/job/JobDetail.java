@@ -14,6 +14,7 @@ public sealed interface JobDetail
         PruneDetail,
         RehearsalDetail,
         RepairDetail,
+        ReplacementDetail,
         RestoreDetail,
         RestoreTestDetail,
         SnapshotDetail {

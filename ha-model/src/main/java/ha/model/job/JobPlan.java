@@ -96,7 +96,8 @@ public record JobPlan(
     DRILL,
     EXPORT_VM,
     RENAME_VM,
-    REHEARSAL
+    REHEARSAL,
+    REPLACE_SERVER
   }
 
   /** Such as {@code volume create web}. */

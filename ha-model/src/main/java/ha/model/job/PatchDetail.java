@@ -6,6 +6,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -25,6 +26,12 @@ public record PatchDetail(
     nodes = List.copyOf(nodes);
     homes = FixedMap.copyOf(homes);
     knownFaults = List.copyOf(knownFaults);
+  }
+
+  /** Also present for a replacement that powers the old server off. */
+  public static Optional<PatchDetail> of(JobPlan plan) {
+    return plan.detail(PatchDetail.class)
+        .or(() -> plan.detail(ReplacementDetail.class).flatMap(ReplacementDetail::retirement));
   }
 
   /** The work on a server once it runs no VM. */

@@ -10,6 +10,7 @@ import ha.vm.export.ExportJobs;
 import ha.vm.image.ImageJobs;
 import ha.vm.plan.VmJobTypes;
 import ha.vm.reboot.PatchJobs;
+import ha.vm.replace.ReplacementJobs;
 import ha.vm.snapshot.SnapshotJobs;
 import java.util.List;
 
@@ -23,6 +24,7 @@ public final class VmFeature {
               ImageJobs.TYPES,
               SnapshotJobs.TYPES,
               PatchJobs.TYPES,
+              ReplacementJobs.TYPES,
               DrillJobs.TYPES,
               RehearsalJobs.TYPES,
               ExportJobs.TYPES,

@@ -65,7 +65,7 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
           VolumeError.IMAGE_BUSY,
           RequestError.UPGRADE_REQUIRED);
 
-  VmRequests(JobDraft draft) {
+  public VmRequests(JobDraft draft) {
     this(draft.context(), new Preflight(draft), draft);
   }
 
@@ -164,7 +164,7 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
   /**
    * The hypervisor is checked last, because a replica protects the data even if the VM cannot run.
    */
-  Optional<JobPlan> replicate(VolumeRequest.ReplicateVolume request) throws Refusal {
+  public Optional<JobPlan> replicate(VolumeRequest.ReplicateVolume request) throws Refusal {
     return new VolumeReplication(context, preflight, request, draft)
         .plan()
         .map(copy -> {

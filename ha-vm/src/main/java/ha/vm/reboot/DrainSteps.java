@@ -40,6 +40,6 @@ record DrainSteps(ServerWaits waits) {
   }
 
   private Map<ResourceId, NodeName> homes() {
-    return waits.job().plan().detail(PatchDetail.class).orElseThrow().homes();
+    return PatchDetail.of(waits.job().plan()).orElseThrow().homes();
   }
 }

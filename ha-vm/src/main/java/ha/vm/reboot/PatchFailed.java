@@ -79,7 +79,7 @@ public record PatchFailed(long job, List<NodeName> servers, String cause) implem
   static List<LedgerEntry> recordResult(LeaderStep end) {
     Job job = end.job();
     Instant at = end.context().at();
-    PatchDetail patch = job.plan().detail(PatchDetail.class).orElseThrow();
+    PatchDetail patch = PatchDetail.of(job.plan()).orElseThrow();
     List<NodeName> nodes = patch.nodes();
     // The last server is finished only when the VMs have returned.
     int finished =
@@ -89,7 +89,7 @@ public record PatchFailed(long job, List<NodeName> servers, String cause) implem
     List<LedgerEntry> entries =
         new ArrayList<>(
             clear(end.context().record(), nodes.subList(0, finished), at, job.author()));
-    // A replacement reports its failure in the terminal, and is not repeated with hactl patch.
+    // A replacement is not repeated with hactl patch.
     if (job.state() == JobState.FAILED && patch.mode() != PatchDetail.PatchMode.RETIRE) {
       String cause = job.cause().substring(0, Math.min(job.cause().length(), MAX_CAUSE));
       Optional<String> value = Optional.of(Json.text(new StoredPatchFailure(job.id(), cause)));

@@ -93,6 +93,6 @@ record PatchGate(ServerWaits waits) {
   }
 
   private PatchDetail patch() {
-    return waits.job().plan().detail(PatchDetail.class).orElseThrow();
+    return PatchDetail.of(waits.job().plan()).orElseThrow();
   }
 }

@@ -23,12 +23,12 @@ import ha.model.vm.VmOperation;
 import java.util.Comparator;
 import java.util.List;
 
-/** Plans the job of {@code hactl patch}. */
+/** Plans the job of {@code hactl patch}, and the first steps of a replacement. */
 public record PatchJobs(JobDraft draft) {
   public static final List<JobType<?>> TYPES =
       List.of(
           JobType.of(VolumeRequest.PatchServers.class, PatchJobs::new, PatchJobs::plan)
-              .storedAs(JobKind.PATCH)
+              .storedAs(plan -> PatchDetail.of(plan).isPresent())
               .since(
                   Formats.SERVER_MAINTENANCE, ApiError.upgradeRequired("servers cannot be patched"))
               .changes(ServerWaits.LOCK)
@@ -40,7 +40,7 @@ public record PatchJobs(JobDraft draft) {
               .whenEnded(ServerWaits::liftMoves)
               .whenEnded(PatchFailed::recordResult));
 
-  private JobPlan plan(VolumeRequest.PatchServers request) throws Refusal {
+  public JobPlan plan(VolumeRequest.PatchServers request) throws Refusal {
     JobContext context = draft.context();
     List<NodeName> nodes = servers(request);
     ClusterRedundancy redundancy = new ClusterRedundancy(context);

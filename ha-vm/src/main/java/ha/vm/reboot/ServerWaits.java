@@ -32,7 +32,7 @@ public record ServerWaits(JobContext context, Job job) {
 
   private static final Duration BOOT = Duration.ofMinutes(45);
 
-  /** Scheduled jobs continue during manual work, which can take days. */
+  /** Scheduled jobs continue during manual work and a reinstallation, which can take days. */
   public static final LockScope LOCK =
       new LockScope.AllServers(
           Set.of(
@@ -44,7 +44,10 @@ public record ServerWaits(JobContext context, Job job) {
               JobAction.WAIT_UNTIL_RETURNED,
               JobAction.DRILL_PLACE,
               JobAction.DRILL_READY),
-          ServerWaits::isManual);
+          ServerWaits::isManual,
+          job ->
+              job.plan().kind() != JobPlan.JobKind.REPLACE_SERVER
+                  || job.hasAhead(JobAction.RETIRE_NODE));
 
   public static final LeaderHandlers<ServerWaits> HANDLERS =
       new LeaderHandlers<ServerWaits>(ServerWaits::of)

@@ -168,8 +168,8 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
       page.add(
           Line.of("    do: "),
           Line.of(
-                  "check that node's kernel log; to rebuild a managed volume on a new disk, run:"
-                      + " ")
+                  "check that node's kernel log; to rebuild a managed volume on a new disk from an"
+                      + " up-to-date replica, run: ")
               .plus(
                   Tone.COMMAND,
                   "hactl volume replace-disk " + id + " --node " + side.node() + " --disk DEVICE"));

@@ -49,7 +49,7 @@ public final class JobFollower {
     this.session = new Session(context);
   }
 
-  int follow(Job start) {
+  public int follow(Job start) {
     Job ended = await(start, Durations.MAX);
     context.show(ended, page -> JobView.result(page, ended));
     return JobView.succeeded(ended) ? ExitCode.OK : ExitCode.FAILED;
@@ -69,8 +69,8 @@ public final class JobFollower {
     return await(start, timeout, _ -> false);
   }
 
-  /** Returns when the job has ended, or has reached a step that {@code enough} accepts. */
-  Job await(Job start, Duration timeout, Predicate<JobStep> enough) {
+  /** Returns when the job has ended, or has reached a state that {@code enough} accepts. */
+  public Job await(Job start, Duration timeout, Predicate<Job> enough) {
     long began = System.nanoTime();
     InterruptNotice notice =
         new InterruptNotice(
@@ -82,7 +82,7 @@ public final class JobFollower {
     Job job = start;
     try {
       while (job.state().isActive()
-          && job.step().filter(enough).isEmpty()
+          && !enough.test(job)
           && timeout.compareTo(Duration.ofNanos(System.nanoTime() - began)) > 0) {
         LockSupport.parkNanos(POLL.toNanos());
         JobList all = jobs(start);

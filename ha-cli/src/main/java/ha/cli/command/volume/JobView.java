@@ -18,6 +18,7 @@ import ha.model.job.JobPlan;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.job.PatchDetail;
+import ha.model.job.ReplacementDetail;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
@@ -173,6 +174,11 @@ final class JobView {
 
   /** A repeated {@code grow --size +SIZE} would add the space twice. */
   private static Line nextStep(JobPlan plan) {
+    if (plan.kind() == JobPlan.JobKind.REPLACE_SERVER) {
+      return Line.of(
+          "repeat hactl init --replace; if the new server has already joined, run: hactl volume"
+              + " replicate");
+    }
     if (plan.kind() == JobPlan.JobKind.REPLICATE
         || plan.detail().isPresent()
         || plan.volumes().isEmpty()) {
@@ -262,6 +268,8 @@ final class JobView {
       case REPLICATE ->
           volumes.getFirst().name() + " is in sync on " + Phrases.all(volumes.getFirst().nodes());
       case PATCH -> patched(job.plan().detail(PatchDetail.class).orElseThrow());
+      case REPLACE_SERVER ->
+          ReplacementDetail.of(job).server() + " is a member, and has its replicas";
       case DRILL -> "the drill has passed; for its report, run: hactl drill --report";
       case REHEARSAL -> "the rehearsal has passed";
       case EXPORT_VM -> exported(job.plan().detail(ExportDetail.class).orElseThrow());

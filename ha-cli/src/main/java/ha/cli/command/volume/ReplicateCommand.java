@@ -2,6 +2,7 @@ package ha.cli.command.volume;
 
 import ha.api.ApiError;
 import ha.api.Endpoints;
+import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.VolumeRequest;
 import ha.cli.CommandFailure;
 import ha.cli.Consent;
@@ -108,7 +109,11 @@ final class ReplicateCommand implements Callable<Integer> {
    */
   private void start(ResourceId name, VolumeRequest request) {
     try {
-      Job job = new JobStarter(context, options).send(request, options.dryRun).job().orElse(null);
+      JobAnswer answer = new JobStarter(context, options).send(request, options.dryRun);
+      if (!context.json()) {
+        answer.warnings().forEach(text -> context.print(context.page().add(Line.WARNING, text)));
+      }
+      Job job = answer.job().orElse(null);
       if (job == null) {
         return;
       }
@@ -118,7 +123,7 @@ final class ReplicateCommand implements Callable<Integer> {
         }
         job =
             new JobFollower(context)
-                .await(job, Durations.MAX, step -> step.action() == JobAction.WAIT_UNTIL_SYNCED);
+                .await(job, Durations.MAX, now -> now.isAt(JobAction.WAIT_UNTIL_SYNCED));
       }
       jobs.add(job);
     } catch (CommandFailure e) {

@@ -53,6 +53,7 @@ import ha.storage.job.ManagedVolumeProblems;
 import ha.vm.drill.RehearsalFailed;
 import ha.vm.job.VmNotApplied;
 import ha.vm.reboot.PatchFailed;
+import ha.vm.replace.ReplacementPending;
 import ha.vm.snapshot.SnapshotProblems;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -251,6 +252,9 @@ public record StatusBuilder(ApiView situation) {
         .ifPresent(d -> all.addAll(new RedundancyWarnings(situation, d).problems()));
     if (situation.leading().isPresent()) {
       all.addAll(JobWaiting.find(situation.record(), situation.leading().get().members().keySet()));
+      all.addAll(
+          ReplacementPending.find(
+              situation.record(), situation.leading().get().members().keySet()));
       all.addAll(ManagedVolumeProblems.of(situation.record()));
       // Another partition may have made newer backups than a node without a leader knows.
       backups().ifPresent(b -> all.addAll(b.problems()));

@@ -1,0 +1,151 @@
+package ha.cli.setup;
+
+import ha.api.Endpoints;
+import ha.api.ReplicatedVolumes;
+import ha.api.RequestError;
+import ha.api.job.ImageList;
+import ha.api.job.VolumeRequest;
+import ha.cli.CommandFailure;
+import ha.cli.Consent;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.command.volume.JobOptions;
+import ha.cli.command.volume.JobStarter;
+import ha.cli.text.Line;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.job.Job;
+import ha.model.job.PatchDetail;
+import ha.model.snapshot.Standing;
+import ha.setup.SetupFailure;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
+import ha.vm.replace.OnlyCopies;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks that a server can be replaced, and asks for the confirmation. */
+record ReplacementPreview(Context context, NodeName node, boolean yes) {
+  /** Empty if the cluster's format is too old for the job. Nothing has been changed then. */
+  Optional<Job> start(Optional<String> disk) throws SetupFailure {
+    requireReplaceable();
+    var request = new VolumeRequest.ReplaceServer(node, disk);
+    List<String> warnings;
+    try {
+      warnings = jobs().send(request, true).warnings();
+    } catch (CommandFailure e) {
+      if (e.error().is(RequestError.UPGRADE_REQUIRED)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+    confirm(warnings);
+    return Optional.of(jobs().send(request, false).job().orElseThrow());
+  }
+
+  /** Before format 10, only the power-off is a job. False if it has failed. */
+  boolean retireWithoutJob() throws SetupFailure {
+    ImageList images =
+        session().attempt(Endpoints.IMAGES).done().orElse(new ImageList(List.of(), 0));
+    List<String> warnings = new ArrayList<>(copies().losses(images));
+    var request = new VolumeRequest.PatchServers(List.of(node), PatchDetail.PatchMode.RETIRE);
+    boolean online = isOnline();
+    if (online) {
+      warnings.addAll(jobs().send(request, true).warnings());
+    }
+    context.print(
+        context
+            .page()
+            .add(
+                "The cluster cannot record the replacement until all nodes are upgraded. If this"
+                    + " command ends after the join, remove any 'votes: 0' with hactl config edit,"
+                    + " and run: hactl volume replicate"));
+    confirm(warnings);
+    if (online && jobs().run(request) != ExitCode.OK) {
+      return false;
+    }
+    requireReplaceable();
+    return true;
+  }
+
+  private void requireReplaceable() throws SetupFailure {
+    Session session = session();
+    List<NodeName> others = new ArrayList<>(session.definitions().servers());
+    others.remove(session.here());
+    if (!others.contains(node)) {
+      throw new SetupFailure(
+          SetupCode.NODE_NOT_REPLACEABLE,
+          "'%s' is not one of the other servers (%s)".formatted(node, Phrases.list(others)),
+          "run the command on a server that stays; if the new server has already joined, check"
+              + " hactl status");
+    }
+    requireCurrentData();
+    Optional<PreflightIssue> refusal =
+        PreflightIssue.refusal(new RunningCluster(context, session).against(node.value()));
+    if (refusal.isPresent() && !isOnline()) {
+      throw new SetupFailure(refusal.get());
+    }
+  }
+
+  /** The old server's disks may have the only current data (safety rule S15). */
+  void requireCurrentData() throws SetupFailure {
+    List<String> safe =
+        session().ask(Endpoints.VOLUMES).volumes().stream()
+            .filter(volume -> volume.current().stream().anyMatch(other -> !other.equals(node)))
+            .map(ReplicatedVolumes.Volume::resource)
+            .toList();
+    Optional<String> onlyCopy = copies().currentData(volume -> safe.contains(volume.value()));
+    if (onlyCopy.isPresent()) {
+      throw new SetupFailure(
+          SetupCode.NODE_NOT_REPLACEABLE,
+          onlyCopy.get(),
+          isOnline()
+              ? "keep %s running until hactl drbd status shows these volumes in sync on another server"
+                  .formatted(node)
+              : "keep the data disk of %s, and check hactl drbd status; to let a reinstalled %1$s join with that disk, run hactl init without --replace"
+                  .formatted(node));
+    }
+  }
+
+  /** A server that is off needs a confirmation only if data is lost. */
+  private void confirm(List<String> warnings) {
+    List<String> consequences = new ArrayList<>(warnings);
+    boolean online = isOnline();
+    if (online) {
+      consequences.add(
+          "This migrates the VMs away from %s, disables its daemon, and powers it off. Until the new server is in sync, nothing can fail over to it."
+              .formatted(node));
+      consequences.add(
+          "If the new server has an older CPU or one from another vendor, the VMs will need a"
+              + " restart. The join checks that.");
+      consequences.add(
+          "To undo this before a new server has joined, boot %s, and run there: systemctl enable --now had"
+              .formatted(node));
+    }
+    if (yes) {
+      warnings.forEach(text -> context.print(context.page().add(Line.WARNING, text)));
+    } else if (!consequences.isEmpty()) {
+      new Consent(context, false)
+          .ask(consequences, (online ? "Power off " : "Replace ") + node + "?");
+    }
+  }
+
+  private OnlyCopies copies() {
+    var managed = session().ask(Endpoints.MANAGED_VOLUMES);
+    return new OnlyCopies(node, managed.volumes(), managed.vms());
+  }
+
+  private boolean isOnline() {
+    return session().status().node(node).orElseThrow().standing() == Standing.MEMBER;
+  }
+
+  private Session session() {
+    return new Session(context);
+  }
+
+  private JobStarter jobs() {
+    return new JobStarter(context, new JobOptions());
+  }
+}

@@ -1,0 +1,5 @@
+/** The replacement of a server. */
+@NullMarked
+package ha.vm.replace;
+
+import org.jspecify.annotations.NullMarked;
