@@ -87,6 +87,7 @@ def patch_day(run: Run) -> None:
 
 
 def reinstall(run: Run, node: StockMachine, name: str, keep_data: bool) -> None:
+    """The lab keeps calling the second host bob."""
     kept = [node.directory / f"{disk}.raw" for disk in DISKS if keep_data]
     for file in kept:
         file.rename(f"{file}.kept")
@@ -100,12 +101,12 @@ def reinstall(run: Run, node: StockMachine, name: str, keep_data: bool) -> None:
     write_answers(node)
 
 
-def replace_bob(run: Run, name: str, keep_data: bool) -> None:
-    """The lab keeps calling the second host bob."""
+def reinstall_bob(run: Run) -> None:
+    """One command follows the whole replacement. The server gets a blank data disk."""
     lab = run.lab
-    command = "hactl init --replace bob --yes --answers admit.yaml" + ("" if keep_data else " --disk /dev/vda")
+    command = "hactl init --replace bob --yes --answers admit.yaml --disk /dev/vda"
     run.say(f"alice# {command}")
-    lab.alice.must(f"rm -f setup.*; echo 'admit: {name}' >admit.yaml")
+    lab.alice.must("rm -f setup.*; echo 'admit: bob' >admit.yaml")
 
     def set_up(node: StockMachine) -> None:
         if node is lab.alice:
@@ -115,22 +116,65 @@ def replace_bob(run: Run, name: str, keep_data: bool) -> None:
         script = "until grep -s '^ *hactl join' setup.log; do [ ! -e setup.ended ] || exit 1; sleep 2; done"
         join = lab.alice.must(script, PATIENCE)
         lab.wait("the old server is off", lambda: not node.pid(), PATIENCE)
-        reinstall(run, node, name, keep_data)
+        reinstall(run, node, "bob", keep_data=False)
         node.must(f"{join.strip()} --answers answers.yaml 2>&1", PATIENCE)
 
     lab.together(set_up)
+    hactl(run, lab.alice, "migrate mail --to bob --yes --timeout 10min")
+
+
+def start_replacement(run: Run, options: str) -> str:
+    """Runs the command as a unit, so that its terminal can be closed. Returns the join command."""
+    command = f"hactl init --replace bob --answers admit.yaml {options}"
+    run.say(f"alice# {command}")
+    unit = "systemd-run --collect --same-dir --unit setup --property StandardOutput=truncate:$PWD/setup.log"
+    run.lab.alice.must(f"rm -f setup.log; {unit} {command}")
+    ended = "systemctl --quiet is-active setup || { cat setup.log; exit 1; }"
+    script = f"until grep -s '^ *hactl join' setup.log; do {ended}; sleep 2; done"
+    return str(run.lab.alice.must(script, LONG_JOB).strip())
+
+
+def close_terminal(run: Run) -> None:
+    wait = "while systemctl --quiet is-active setup; do sleep 1; done"
+    run.say(run.lab.alice.must(f"systemctl kill --signal HUP setup && {wait} && cat setup.log"))
+    run.act("the terminal on alice is closed")
+
+
+def is_replacement_pending(run: Run) -> bool:
+    return "replacement-pending" in json.dumps(run.lab.status(run.lab.alice))
+
+
+def replace_bob_unattended(run: Run, name: str) -> None:
+    """The terminal is closed before the reinstallation, and again after the join. The server keeps its data disk."""
+    lab = run.lab
+    lab.alice.must(f"echo 'admit: {name}' >admit.yaml")
+    expired = start_replacement(run, "--yes")
+    close_terminal(run)
+    lab.wait("the old server is off", lambda: not lab.bob.pid(), PATIENCE)
+    reinstall(run, lab.bob, name, keep_data=True)
+    lab.wait("the status shows the replacement", lambda: is_replacement_pending(run), 60, pause=3)
+    job = latest_job(run, "REPLACE_SERVER")["id"]
+    if (join := start_replacement(run, "")) == expired:
+        raise LabError("the repeated command has printed the old join code")
+    lab.bob.must(f"{join} --answers answers.yaml 2>&1", PATIENCE)
+    close_terminal(run)
+    ended = follow(run, "REPLACE_SERVER")
+    if (ended["id"], ended["state"]) != (job, "DONE"):
+        raise LabError(f"the cluster has not finished job {job}: {ended}")
+    if "votes: 0" in lab.hactl(lab.alice, "config show") or is_replacement_pending(run):
+        raise LabError(f"{name} has no vote, or the status still shows the replacement")
     hactl(run, lab.alice, f"migrate mail --to {name} --yes --timeout 10min")
 
 
 def chores(run: Run) -> None:
-    """Two guests keep running through patch day, a reinstallation, and a replacement under a new name."""
+    """Two guests keep running through patch day, a reinstallation, and an unattended replacement under a new name."""
     two_vms(run)
     boots = {vm: records.latest(vm).boot for vm in VMS}
     patch_day(run)
     require_undisturbed(run, boots)
-    replace_bob(run, "bob", keep_data=False)
+    reinstall_bob(run)
     require_undisturbed(run, boots)
-    replace_bob(run, "dora", keep_data=True)
+    replace_bob_unattended(run, "dora")
     require_undisturbed(run, boots)
 
 
