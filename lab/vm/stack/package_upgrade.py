@@ -6,15 +6,16 @@ import time
 from itertools import pairwise
 from pathlib import Path
 
-from stack import layout, records, stock, stock_faults, vm_faults, volume_faults
+from stack import layout, records, stock, stock_faults, vm_faults, volume_faults, wire_bridges
+from stack.failure_setups import add_witness
 from stack.lab import EMULATION, Lab
 from stack.machine import LabError, Machine
-from stack.scenarios import STOCK, scenario, writes
+from stack.scenarios import STOCK, is_up_again, scenario, writes
 from stack.vm_tutorial import init_and_join, set_timing
 from stack.volume_faults import PATIENCE, await_health
 from stack.xen_tutorial import VM, Run
 
-SETUP, UPGRADE = SCENARIOS = "before-upgrade", "package-upgrade"
+SETUP, UPGRADE, WITH_WITNESS = SCENARIOS = "before-upgrade", "package-upgrade", "package-upgrade-witness"
 NEW_PACKAGES = stock.SHARE / "upgrade"
 TIMEOUT = 1800  # seconds for one command
 
@@ -24,7 +25,7 @@ def old_version() -> str:
 
 
 def share_packages(build: Path) -> None:
-    """Copies the new packages to /mnt/upgrade of both hosts."""
+    """Copies the new packages to /mnt/upgrade of all hosts."""
     packages = [stock.find_package(build, name) for name in ("ha", "ha-runtime")]
     version = subprocess.check_output(["dpkg-deb", "--field", packages[0], "Version"], text=True).strip()
     if subprocess.run(["dpkg", "--compare-versions", version, "gt", old_version()]).returncode != 0:
@@ -36,15 +37,25 @@ def share_packages(build: Path) -> None:
         shutil.copyfile(file, NEW_PACKAGES / file.name)
 
 
-def runs_version(lab: Lab, version: str) -> bool:
-    """True if each daemon reports that both nodes are members and run this version."""
+def hosts(lab: Lab) -> list[Machine]:
+    """The servers, and the witness if it is on."""
+    return [*lab.each(), *([lab.witness] if lab.witness.pid() else [])]
+
+
+def runs_versions(lab: Lab, versions: dict[str, str]) -> bool:
+    """True if both servers report exactly these nodes, as members with these versions."""
+    wanted = {name: ("MEMBER", version) for name, version in versions.items()}
     views = [lab.status(node).get("nodes", []) for node in lab.each()]
-    return all([(one["standing"], one.get("version")) for one in view] == [("MEMBER", version)] * 2 for view in views)
+    return all({one["name"]: (one["standing"], one.get("version")) for one in view} == wanted for view in views)
+
+
+def runs_version(lab: Lab, version: str) -> bool:
+    return runs_versions(lab, {node.name: version for node in hosts(lab)})
 
 
 def cluster_format(lab: Lab) -> int:
     """Returns 0 if the daemon does not answer."""
-    events = (lab.api(lab.alice, "/v1/history") or {}).get("events", [])
+    events = (lab.api(lab.alice, "/v1/history?limit=1000") or {}).get("events", [])
     return max((int(event["fields"]["format"]) for event in events if event.get("code") == "format-raised"), default=0)
 
 
@@ -58,7 +69,8 @@ def execute(run: Run, node: Machine, command: str) -> None:
 
 def await_startup_caches(lab: Lab) -> None:
     """A new version creates its caches in the background, which takes minutes of a host's only CPU."""
-    lab.together(lambda node: node.must("while pgrep -f '[A]OTCacheOutput' >/dev/null; do sleep 5; done", TIMEOUT))
+    wait = "while pgrep -f '[A]OTCacheOutput' >/dev/null; do sleep 5; done"
+    lab.together(lambda node: node.must(wait, TIMEOUT), hosts(lab))
 
 
 def create_cluster(run: Run) -> None:
@@ -104,43 +116,45 @@ def identities(lab: Lab) -> dict[str, object]:
         raise LabError("the daemon on alice does not answer")
     return {
         "fences": len(fences["fencings"]),
-        "host boots": [node.must("cat /proc/sys/kernel/random/boot_id").strip() for node in lab.each()],
+        "host boots": [node.must("cat /proc/sys/kernel/random/boot_id").strip() for node in hosts(lab)],
         "guest boot": (record.node, record.boot),
         "QEMU process": lab.nodes[record.node].must(f"cat /run/libvirt/qemu/{VM}.pid").strip(),
     }
 
 
-def install_packages(run: Run) -> str:
+def install_packages(run: Run, nodes: list[Machine]) -> str:
     """Returns the installed version."""
     lab = run.lab
 
     def daemons() -> list[str]:
-        return [node.must("systemctl show --property MainPID had") for node in lab.each()]
+        return [node.must("systemctl show --property MainPID had") for node in nodes]
 
     before = daemons()
-    lab.together(lambda node: execute(run, node, "apt-get -qy -o Dpkg::Use-Pty=0 install /mnt/upgrade/*.deb"))
+    install = "apt-get -qy -o Dpkg::Use-Pty=0 install /mnt/upgrade/*.deb && sync"
+    lab.together(lambda node: execute(run, node, install), nodes)
     if daemons() != before:
         raise LabError("a daemon was restarted during the installation")
-    version = str(lab.alice.must("cat /usr/share/ha/lib/version").strip())
+    version = str(nodes[0].must("cat /usr/share/ha/lib/version").strip())
     if version == old_version():
         raise LabError(f"the installed version is still {version}")
     return version
 
 
-def upgrade(run: Run) -> None:
+def upgrade(run: Run, remaining: list[Machine]) -> None:
+    """Upgrades the hosts that still have the old packages."""
     lab = run.lab
     before, old_format = identities(lab), cluster_format(lab)
     if not old_format:
         raise LabError("the history on alice does not show the cluster's format")
     first_record = len(records.told(VM)) - 1
     run.act(f"the upgrade from {old_version()} starts: {before}")
-    version = install_packages(run)
+    version = install_packages(run, remaining)
     execute(run, lab.alice, "hactl config show >now.yaml && hactl check now.yaml")
     await_startup_caches(lab)
     execute(run, lab.alice, "hactl upgrade --yes --timeout 10min")
-    lab.wait(f"both daemons run {version}", lambda: runs_version(lab, version), PATIENCE, pause=3)
+    lab.wait(f"all daemons run {version}", lambda: runs_version(lab, version), PATIENCE, pause=3)
     lab.wait(f"the format is above {old_format}", lambda: cluster_format(lab) > old_format, PATIENCE, pause=3)
-    run.say(f"both daemons run {version}, and the format was raised from {old_format} to {cluster_format(lab)}")
+    run.say(f"all daemons run {version}, and the format was raised from {old_format} to {cluster_format(lab)}")
     await_startup_caches(lab)
     stock_faults.recover(run)
     if (after := identities(lab)) != before:
@@ -167,13 +181,84 @@ def migrate_and_fail_over(run: Run) -> None:
 
 def package_upgrade(run: Run) -> None:
     """The packages of --upgrade-to replace those of --build under a running VM, which then migrates and fails over."""
-    if runs_version(run.lab, old_version()) and records.latest(VM):
+    if runs_versions(run.lab, dict.fromkeys(layout.NODES, old_version())) and records.latest(VM):
         await_health(run)
     else:
         before_upgrade(run)
-    upgrade(run)
+    upgrade(run, run.lab.each())
+    migrate_and_fail_over(run)
+
+
+def await_versions(run: Run, versions: dict[str, str]) -> None:
+    run.lab.wait(f"the members are {versions}", lambda: runs_versions(run.lab, versions), PATIENCE, pause=3)
+    await_startup_caches(run.lab)
+    stock_faults.recover(run)
+
+
+def upgrade_alice(run: Run) -> dict[str, str]:
+    """Returns each node's version. The others get no packages yet, because a reboot would start the new version."""
+    lab = run.lab
+    before = identities(lab)
+    versions = {node.name: old_version() for node in hosts(lab)}
+    versions["alice"] = install_packages(run, [lab.alice])
+    execute(run, lab.alice, "hactl config show >now.yaml && hactl check now.yaml")
+    await_startup_caches(lab)
+    execute(run, lab.alice, "hactl upgrade --yes --timeout 10min")
+    await_versions(run, versions)
+    if (after := identities(lab)) != before:
+        raise LabError(f"the upgrade of alice has disturbed a host or the VM: {before} before, {after} afterward")
+    return versions
+
+
+def lose_mains(run: Run, victim: str, versions: dict[str, str]) -> None:
+    """The BMC is off too, so the failover needs the witness's vote and the watchdog."""
+    lab = run.lab
+    survivor, boot = lab.nodes[layout.other(victim)], records.latest(VM).boot
+    survivor_boot = survivor.must("cat /proc/sys/kernel/random/boot_id")
+    run.act(f"{victim} ({versions[victim]}) and its BMC lose their power")
+    wire_bridges.set_bmc(victim, reachable=False)
+    lab.nodes[victim].lose_power()
+    lost = time.monotonic()
+    lab.wait(f"{VM} writes on {survivor.name}", lambda: writes(VM, survivor.name, lost + 5), PATIENCE)
+    run.say(f"{VM} writes on {survivor.name} ({versions[survivor.name]}) after {time.monotonic() - lost:.0f} s")
+    lab.mend()
+    is_up_again(run, victim)
+    await_versions(run, versions)
+    vm_faults.finish(run, boot, restarted=True)
+    if survivor.must("cat /proc/sys/kernel/random/boot_id") != survivor_boot:
+        raise LabError(f"{survivor.name} has rebooted")
+
+
+def restart_spare(run: Run, versions: dict[str, str]) -> None:
+    """The releases record a clean shutdown in different ways, within the same format."""
+    lab = run.lab
+    spare, before = lab.nodes[layout.other(await_health(run))], identities(lab)
+    execute(run, spare, "systemctl stop had")
+    stock_faults.await_records(run)
+    execute(run, spare, "systemctl start had")
+    await_versions(run, versions)
+    if (after := identities(lab)) != before:
+        raise LabError(f"the restart on {spare.name} has disturbed the cluster: {before} before, {after} afterward")
+
+
+def package_upgrade_witness(run: Run) -> None:
+    """As package-upgrade, with a witness. Each server loses its power while only alice runs the new version."""
+    lab = run.lab
+    before_upgrade(run)
+    add_witness(lab)
+    lab.together(lambda node: node.must("sync"), hosts(lab))
+    await_versions(run, {node.name: old_version() for node in hosts(lab)})
+    old_format = cluster_format(lab)
+    versions = upgrade_alice(run)
+    for _ in layout.NODES:
+        lose_mains(run, await_health(run), versions)
+        restart_spare(run, versions)
+    if cluster_format(lab) != old_format:
+        raise LabError(f"the format has changed from {old_format} while old daemons were running")
+    upgrade(run, [lab.bob, lab.witness])
     migrate_and_fail_over(run)
 
 
 scenario(SETUP, hosts=STOCK)(before_upgrade)
 scenario(UPGRADE, hosts=STOCK)(package_upgrade)
+scenario(WITH_WITNESS, hosts=STOCK)(package_upgrade_witness)
