@@ -95,5 +95,8 @@ public final class Formats {
   /** From this format on, a node that leaves in maintenance mode has its Secondaries recorded. */
   public static final int ABSENT_SECONDARIES = 10;
 
+  /** From this format on, the replacement of a server is a job. */
+  public static final int REPLACEMENTS = 10;
+
   private Formats() {}
 }
