@@ -250,6 +250,15 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
       return new CallResult.ToCommit(
           List.of(set(behind, reason)), false, (_, committed) -> marked(behind, committed));
     }
+    return separatePrimaries(behind, request.asking(), reason);
+  }
+
+  /** Fences the loser, unless the replicas reconnect or one of them is demoted in time. */
+  private CallResult separatePrimaries(
+      ReplicaBehind behind, Optional<Duration> asking, String reason) throws Refusal {
+    ResourceId resource = behind.resource();
+    NodeName node = call.receivedBy();
+    NodeName peer = behind.node();
     if (situation.isHandsOff(peer, definitions)) {
       throw new Refusal(
           RequestError.FENCE_PEER_REFUSED,
@@ -271,7 +280,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     boolean together = Set.of(Standing.MEMBER, Standing.LEAVING).contains(situation.standing(peer));
     Optional<ResourceId> vm = Optional.ofNullable(MigrationVolumes.of(definitions).get(resource));
     Duration timeout = vm.isPresent() ? MIGRATION_END : CONNECTION;
-    if (together && request.asking().orElse(timeout).compareTo(timeout) < 0) {
+    if (together && asking.orElse(timeout).compareTo(timeout) < 0) {
       ApiError retry =
           ApiError.of(
               RequestError.FENCE_PEER_REFUSED,
