@@ -65,6 +65,7 @@ public final class LibvirtAgent implements ResourceAgent {
   private final ResourceNotes remembered;
 
   private final ActiveMark startPending;
+  private final Path proc;
   private final QemuProcesses processes;
   private final ClusterView cluster;
   private final HungGuests hangs;
@@ -80,7 +81,8 @@ public final class LibvirtAgent implements ResourceAgent {
     this.startPending = new ActiveMark(settings, "libvirt-starting");
     this.cluster = settings.cluster();
     this.view = cluster.host();
-    this.processes = new QemuProcesses(system.resolve("proc"));
+    this.proc = system.resolve("proc");
+    this.processes = new QemuProcesses(proc);
     this.permit = new ResumePermit(settings);
     this.changes = new ExternalChanges(settings, system);
     this.firmware = new DomainFirmware(settings, system, processes);
@@ -305,7 +307,13 @@ public final class LibvirtAgent implements ResourceAgent {
       return AgentResult.failed("not migrated: " + status.describe());
     }
     LiveMigration migration =
-        new LiveMigration(call, domain.withUuid(active.uuid()), host, cluster, paused, limit);
+        new LiveMigration(
+            call,
+            domain.withUuid(active.uuid()),
+            new MigrationTunnels(proc, host),
+            cluster,
+            paused,
+            limit);
     return AgentResult.inOrder(
         () -> prepareTpm(call, domain, host),
         () -> permit.during(call, () -> migration.run(processes, scratchFile(call))),

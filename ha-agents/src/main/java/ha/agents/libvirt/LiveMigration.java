@@ -56,7 +56,7 @@ final class LiveMigration {
   LiveMigration(
       AgentCall call,
       ManagedDomain domain,
-      String host,
+      MigrationTunnels tunnels,
       ClusterView cluster,
       boolean paused,
       MigrationLimit limit) {
@@ -65,10 +65,10 @@ final class LiveMigration {
     this.watch = new MigrationWatch(call, cluster, limit);
     this.domain = domain;
     this.uuid = domain.uuid().orElseThrow();
-    this.host = host;
+    this.host = tunnels.host();
     this.source = Virsh.local(call);
     this.commands = source.driver().migration(uuid);
-    this.job = new MigrationJob(source, uuid);
+    this.job = new MigrationJob(source, uuid, tunnels);
     this.settings = cluster.migrationSettings();
     this.nativeTransport = NativeTransport.to(host, settings);
     this.target =

@@ -1,5 +1,6 @@
 package ha.agents.libvirt;
 
+import ha.agents.command.Signals;
 import ha.agents.vm.MigrationWatch.MemoryTransfer;
 import ha.agents.vm.MigrationWatch.TransferState;
 import ha.host.libvirt.BatchOutput;
@@ -7,6 +8,7 @@ import ha.host.libvirt.LibvirtMigration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * libvirt's job for an outgoing migration, and its limits.
@@ -23,10 +25,16 @@ final class MigrationJob implements MemoryTransfer {
 
   private final Virsh source;
   private final LibvirtMigration commands;
+  private final MigrationTunnels tunnels;
   private volatile boolean shortened;
   private Optional<Long> formerSpeed = Optional.empty();
 
-  MigrationJob(Virsh source, String uuid) {
+  /** The tunnels of other migrations. */
+  private final Set<Long> earlierTunnels;
+
+  MigrationJob(Virsh source, String uuid, MigrationTunnels tunnels) {
+    this.tunnels = tunnels;
+    this.earlierTunnels = tunnels.find();
     this.source = source;
     this.commands = source.driver().migration(uuid);
   }
@@ -75,5 +83,13 @@ final class MigrationJob implements MemoryTransfer {
   @Override
   public void abort() throws InterruptedException {
     source.run(commands.abort());
+  }
+
+  /** libvirt waits 30 s for a dead connection, and without a limit while SSH logs in. */
+  @Override
+  public void disconnect() {
+    tunnels.find().stream()
+        .filter(pid -> !earlierTunnels.contains(pid))
+        .forEach(pid -> Signals.toProcess(pid, Signals.TERM));
   }
 }

@@ -30,6 +30,9 @@ public final class MigrationWatch {
 
     /** Asks the hypervisor to give up. It may be too late for that. */
     void abort() throws InterruptedException;
+
+    /** Ends the hypervisor's wait for a target that may be unreachable. It is safe at any step. */
+    default void disconnect() {}
   }
 
   /** The sizes are in bytes. {@code sent} includes the memory that was copied again. */
@@ -97,6 +100,10 @@ public final class MigrationWatch {
     MonoTime then = started;
     try {
       while (!ended && call.pause(INTERVAL)) {
+        if (isCutOff()) {
+          aborted = aborted.or(this::cancellation);
+          transfer.disconnect();
+        }
         Optional<String> cancel = aborted.or(this::cancellation);
         // Each report is written to the replicated log, so a long migration reports less often.
         Duration wait = Durations.min(then.since(started).dividedBy(4), MAX_REPORT_INTERVAL);

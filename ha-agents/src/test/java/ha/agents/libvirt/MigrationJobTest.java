@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.command.CommandOutcome;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,11 @@ class MigrationJobTest {
               }
               return new CommandOutcome.Exited(0, output, Duration.ZERO);
             });
-    MigrationJob job = new MigrationJob(Virsh.local(calls.of(Operation.MIGRATE_TO)), "1234");
+    MigrationJob job =
+        new MigrationJob(
+            Virsh.local(calls.of(Operation.MIGRATE_TO)),
+            "1234",
+            new MigrationTunnels(Path.of("/nonexistent"), "bob"));
     assertThat(job.inspect()).isEqualTo("<domain/>");
     return job;
   }
