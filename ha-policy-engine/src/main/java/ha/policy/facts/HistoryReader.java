@@ -121,7 +121,7 @@ public final class HistoryReader {
     for (Map.Entry<ResourceId, List<OperationRecord>> entry : byResource.entrySet()) {
       List<OperationRecord> operations = entry.getValue();
       operations.sort(HistoryReader::byAge);
-      if ((isDoubtfulReplica(operations) || isUnansweredVm(operations))
+      if ((isDoubtfulReplica(operations) || isDoubtfulVm(node, operations))
           && !isPacemakers(node.attributes)) {
         readLast.add(() -> resource(node, entry.getKey(), operations));
       } else {
@@ -142,17 +142,23 @@ public final class HistoryReader {
         && operations.stream().noneMatch(op -> op.operation().equals("start"));
   }
 
-  /** Whether only a probe without an answer suggests a copy of a VM. */
-  private static boolean isUnansweredVm(List<OperationRecord> operations) {
+  /**
+   * Whether only a probe suggests a copy of a VM. It either had no answer, or has failed after a
+   * migration to this node whose source has confirmed that it kept the VM.
+   */
+  private boolean isDoubtfulVm(Node node, List<OperationRecord> operations) {
     OperationRecord first = operations.getFirst();
     return first.key().probes()
-        && (first.status() == Status.TIMED_OUT || first.status() == Status.UNKNOWN)
         && first.agent().has(AgentTrait.VIRTUAL_MACHINE)
-        && operations.stream().skip(1).allMatch(op -> op.operation().equals("stop"));
+        && operations.stream().skip(1).allMatch(op -> op.operation().equals("stop"))
+        && (first.status() == Status.TIMED_OUT
+            || first.status() == Status.UNKNOWN
+            || (OperationOutcome.of(first) == OperationOutcome.FAILED
+                && MigrationHistory.wasAborted(facts, first.resource(), node)));
   }
 
   /**
-   * Whether a stop or a fence on this node alone resolves an unanswered probe (safety rule S6), so
+   * Whether a stop or a fence on this node alone resolves a doubtful probe (safety rule S6), so
    * that the VM can keep running on its own node (S16).
    */
   private static boolean isSpare(Resource r, Node node, OnFail onFail) {
@@ -219,7 +225,7 @@ public final class HistoryReader {
       known(r, node);
     }
     RecurringOperations.read(facts, r, node, operations, reader::expired);
-    settle(r, node, role.orElse(Role.STOPPED), reader, isUnansweredVm(operations));
+    settle(r, node, role.orElse(Role.STOPPED), reader, isDoubtfulVm(node, operations));
     r.targetRole.ifPresent(target -> {
       boolean limits = target == Role.STOPPED || target == Role.UNPROMOTED;
       if (limits && r.next.map(next -> target.compareTo(next.role()) < 0).orElse(true)) {
@@ -250,8 +256,7 @@ public final class HistoryReader {
     }
   }
 
-  private void settle(
-      Resource r, Node node, Role role, OperationResults reader, boolean unanswered) {
+  private void settle(Resource r, Node node, Role role, OperationResults reader, boolean doubtful) {
     r.role = role;
     boolean active = role.isActive();
     if (active && !node.online) {
@@ -271,8 +276,8 @@ public final class HistoryReader {
     if (!active && reader.danglingMigration()) {
       r.dangling.add(node);
     }
-    if (active && unanswered && isSpare(r, node, reader.onFail())) {
-      r.unanswered.add(node);
+    if (active && doubtful && isSpare(r, node, reader.onFail())) {
+      r.doubtful.add(node);
       active = false;
     }
     if (!active) {

@@ -123,8 +123,8 @@ public final class Resource {
   public final Set<Node> known = new LinkedHashSet<>();
   public final List<Node> dangling = new ArrayList<>();
 
-  /** The nodes on which the probe of this VM got no answer, while it runs on another node. */
-  public final List<Node> unanswered = new ArrayList<>(0);
+  /** The nodes that may have a useless copy of this VM, while it runs on another node. */
+  public final List<Node> doubtful = new ArrayList<>(0);
 
   public final Map<Node, String> historyIds = new TreeMap<>((a, b) -> a.index - b.index);
   public @Nullable Node partialSource;

@@ -8,15 +8,16 @@ import ha.policy.facts.Resource;
 import java.util.List;
 
 /**
- * Phase: stops a VM on the spare nodes whose probe got no answer. These stops are added after the
- * propagation, so that they restart neither the running VM nor the resources that depend on it.
+ * Phase: stops a VM on the spare nodes whose probe got no answer, or found the remains of a
+ * migration. These stops are added after the propagation, so that they restart neither the running
+ * VM nor the resources that depend on it.
  */
 public final class SpareStops {
   private SpareStops() {}
 
   public static void create(ActionGraph graph) {
     for (Resource vm : graph.facts.primitives) {
-      for (Node node : vm.unanswered) {
+      for (Node node : vm.doubtful) {
         // Any other node is fenced, and starts wait for that.
         if (node.sound() && (vm.managed || vm.held != null)) {
           stop(graph, vm, node);
@@ -40,7 +41,7 @@ public final class SpareStops {
   private static boolean mayAffectCopy(Action action, Node node) {
     return action.kind == Action.Kind.RELEASE
         || (action.resource != null
-            && !action.resource.unanswered.contains(node)
+            && !action.resource.doubtful.contains(node)
             && List.of("stop", "demote", "promote").contains(action.operation));
   }
 }

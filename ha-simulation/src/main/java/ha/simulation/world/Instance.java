@@ -9,6 +9,7 @@ public final class Instance {
   private int promoting;
   private boolean byHand;
   private boolean died;
+  private boolean incomplete;
   private long lookedNanos = Long.MAX_VALUE;
 
   /** Whether it may access its data: from the beginning of a start to the end of a stop. */
@@ -67,6 +68,15 @@ public final class Instance {
     }
   }
 
+  /** An aborted migration has left a paused copy, which never runs and fails each probe. */
+  void leaveIncompleteCopy() {
+    incomplete = true;
+  }
+
+  boolean isIncompleteCopy() {
+    return incomplete;
+  }
+
   void dies() {
     down();
     died = true;
@@ -113,6 +123,7 @@ public final class Instance {
 
   void down() {
     detachedStart = 0;
+    incomplete = false;
     active = false;
     promoted = false;
     byHand = false;

@@ -91,7 +91,7 @@ final class Rig {
       return;
     }
     running.remove(run);
-    run.transfer.end();
+    run.transfer.end(run.targetPower);
     Outcome outcome = stalled ? Outcome.FAILED : hangs ? broken(run) : finish(run);
     world.observer().operationEnded(machine, run.action, outcome);
     world.observer().activityChanged(Blueprint.service(run.action));
@@ -257,7 +257,7 @@ final class Rig {
       return Outcome.UNKNOWN;
     }
     if (!instance.isVisible()) {
-      return notRunning();
+      return instance.isIncompleteCopy() ? Outcome.FAILED : notRunning();
     }
     return instance.isUpPromoted() ? Outcome.done(OcfExitCode.RUNNING_PROMOTED) : Outcome.OK;
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
 final class StalledTransfer {
   static final Duration POLL = Duration.ofMillis(500);
 
-  /** libvirt ends a migration on a dead connection only after this time, even if it is aborted. */
+  /** The longest abort, in which libvirt waits for its keepalive on a dead connection. */
   private static final Duration KEEPALIVE = Duration.ofSeconds(30);
 
   private final World world;
@@ -72,9 +72,15 @@ final class StalledTransfer {
         .equals(id);
   }
 
-  /** The agent withdraws its report. */
-  void end() {
+  /** The agent withdraws its report. After an abort, it cannot reach the target's copy. */
+  void end(long targetPower) {
     id.ifPresent(_ -> report(Optional.empty()));
+    action
+        .migrationTarget()
+        .map(world::machine)
+        .filter(target ->
+            failure.isPresent() && target.isPowered() && target.powerNumber() == targetPower)
+        .ifPresent(target -> target.instance(action.resource()).leaveIncompleteCopy());
   }
 
   /** A real agent also reports before a stall, but nothing depends on those reports. */
