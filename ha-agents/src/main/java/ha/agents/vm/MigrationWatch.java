@@ -18,6 +18,7 @@ import java.util.concurrent.Callable;
  */
 public final class MigrationWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
+  private static final Duration LINK_INTERVAL = Duration.ofMillis(500);
   private static final Duration MAX_REPORT_INTERVAL = Duration.ofSeconds(10);
 
   /** The reason for a failure after {@link #unlessCutOff} has returned nothing. */
@@ -61,15 +62,19 @@ public final class MigrationWatch {
       throws InterruptedException {
     report(0, Optional.empty(), Optional.empty());
     Thread watcher = Thread.ofVirtual().name("migration-watch").start(() -> watch(transfer));
+    Thread linkWatcher = Thread.ofVirtual().name("migration-link").start(() -> watchLink(transfer));
     try {
       AgentResult result = migration.run();
-      return aborted.isPresent() && result instanceof AgentResult.Failed
-          ? AgentResult.failed(aborted.get() + "; " + result.reason())
+      Optional<String> cause = isCutOff() ? cancellation() : aborted;
+      return cause.isPresent() && result instanceof AgentResult.Failed
+          ? AgentResult.failed(cause.get() + "; " + result.reason())
           : result;
     } finally {
       ended = true;
       watcher.interrupt();
+      linkWatcher.interrupt();
       watcher.join(); // A late abort could hit a later migration.
+      linkWatcher.join();
       forget(call);
     }
   }
@@ -94,16 +99,25 @@ public final class MigrationWatch {
     report(100, Optional.empty(), Optional.of(pause));
   }
 
+  /** This has its own thread, because the hypervisor answers no query while it waits. */
+  private void watchLink(MemoryTransfer transfer) {
+    try {
+      while (!ended && call.pause(LINK_INTERVAL)) {
+        if (isCutOff()) {
+          transfer.disconnect();
+        }
+      }
+    } catch (InterruptedException e) {
+      // The migration has ended.
+    }
+  }
+
   private void watch(MemoryTransfer transfer) {
     Optional<TransferState> before = Optional.empty();
     MonoTime started = call.clock().now();
     MonoTime then = started;
     try {
       while (!ended && call.pause(INTERVAL)) {
-        if (isCutOff()) {
-          aborted = aborted.or(this::cancellation);
-          transfer.disconnect();
-        }
         Optional<String> cancel = aborted.or(this::cancellation);
         // Each report is written to the replicated log, so a long migration reports less often.
         Duration wait = Durations.min(then.since(started).dividedBy(4), MAX_REPORT_INTERVAL);

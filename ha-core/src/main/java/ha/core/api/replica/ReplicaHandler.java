@@ -56,7 +56,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
 
   /**
    * The time for ending a live migration, removing the VM's other copy and demoting that replica.
-   * libvirt alone needs 30 s to give up a dead connection. The handler's timeout is much longer.
+   * An older daemon waits 30 s for libvirt's keepalive. The handler's timeout is much longer.
    */
   private static final Duration MIGRATION_END = Duration.ofMinutes(2);
 
