@@ -286,7 +286,10 @@ public final class HealthyVmRule implements GuestObserver {
         }
       }
     }
-    if (!justified) {
+    // A host that has booted after a power loss is fenced before it can join.
+    boolean member =
+        host.daemon().flatMap(daemon -> daemon.core().agreement().view().leader()).isPresent();
+    if (member && !justified) {
       verdict.report("S8", "the healthy member " + host + " is fenced");
     }
   }
