@@ -56,7 +56,7 @@ public final class FenceDisks {
     wanted.forEach((path, device) ->
         watches.computeIfAbsent(
             path,
-            p -> new DiskSlotPoller(DiskRuntime.SYSTEM, p, self, first, () -> mount(device))));
+            p -> new DiskSlotPoller(DiskRuntime.system(), p, self, first, () -> mount(device))));
   }
 
   private static void mount(FenceDeviceDefinition device) throws IOException, InterruptedException {

@@ -23,7 +23,7 @@ public record DiskDeviceFactory(
     NodeName self, Incarnation first, Duration lease, DiskRuntime runtime)
     implements DeviceFactory {
   public DiskDeviceFactory(NodeName self, Incarnation first, Duration lease) {
-    this(self, first, lease, DiskRuntime.SYSTEM);
+    this(self, first, lease, DiskRuntime.system());
   }
 
   @Override

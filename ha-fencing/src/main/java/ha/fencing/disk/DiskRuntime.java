@@ -10,7 +10,9 @@ import java.util.concurrent.ThreadFactory;
 
 /** The files, clocks and threads that disk fencing uses. The simulator replaces them. */
 public interface DiskRuntime {
-  DiskRuntime SYSTEM = new SystemDiskRuntime();
+  static DiskRuntime system() {
+    return new SystemDiskRuntime();
+  }
 
   /** Code that may block. */
   interface DiskTask {

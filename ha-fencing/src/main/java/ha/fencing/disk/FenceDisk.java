@@ -38,7 +38,7 @@ public final class FenceDisk implements AutoCloseable {
    * @throws UnusableDiskException if the disk is missing or not initialized
    */
   public static FenceDisk open(Path path) throws IOException {
-    return open(DiskRuntime.SYSTEM, path, OpenMode.READ_WRITE);
+    return open(DiskRuntime.system(), path, OpenMode.READ_WRITE);
   }
 
   static FenceDisk open(DiskRuntime runtime, Path path, OpenMode mode) throws IOException {

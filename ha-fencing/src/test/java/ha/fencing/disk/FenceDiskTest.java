@@ -62,12 +62,12 @@ final class FenceDiskTest {
 
   private FenceDevice device(NodeName self) {
     return new DiskDevice(
-        DiskRuntime.SYSTEM, new DeviceId("shared"), path, self, new Incarnation(3), MARGIN);
+        DiskRuntime.system(), new DeviceId("shared"), path, self, new Incarnation(3), MARGIN);
   }
 
   private DiskSlotPoller bobWatches() {
     DiskSlotPoller poller =
-        new DiskSlotPoller(DiskRuntime.SYSTEM, path, BOB, INCARNATION, () -> {});
+        new DiskSlotPoller(DiskRuntime.system(), path, BOB, INCARNATION, () -> {});
     poller.promise(INCARNATION, COUNTDOWN);
     await().until(() -> device.monitor(TARGET, Deadline.after(LONG)).success());
     return poller;
@@ -347,7 +347,7 @@ final class FenceDiskTest {
 
   @Test
   void aNodeReadsTheCopyThatHasReplacedItsFile() throws IOException {
-    try (var poller = new DiskSlotPoller(DiskRuntime.SYSTEM, path, BOB, INCARNATION, () -> {})) {
+    try (var poller = new DiskSlotPoller(DiskRuntime.system(), path, BOB, INCARNATION, () -> {})) {
       await().until(poller::readable);
       Path copy = Files.copy(path, path.resolveSibling("copy"));
       Files.move(copy, path, StandardCopyOption.ATOMIC_MOVE);
