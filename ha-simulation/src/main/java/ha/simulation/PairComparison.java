@@ -8,6 +8,7 @@ import ha.simulation.fault.Injector;
 import ha.simulation.time.Dice;
 import ha.simulation.world.Machine;
 import ha.simulation.world.MachinePower;
+import ha.simulation.world.SharedDisk.WriteFault;
 import ha.simulation.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,6 +114,10 @@ final class PairComparison {
     boolean works = dice.chance(0.4);
     Duration delay = works && dice.chance(0.5) ? dice.millis(500, 9000) : Duration.ZERO;
     note(works ? "device restarts with a disk delay of " + delay : "device dies");
+    if (extended.added == AddedDevice.FENCE_DISK && seed % 2 == 0) {
+      refuseWrites(works);
+      return;
+    }
     extended.setDeviceWorks(false);
     if (extended.added == AddedDevice.WITNESS) {
       extended.witness().setDiskDelay(delay);
@@ -120,6 +125,20 @@ final class PairComparison {
     pass(TOGETHER);
     extended.setDeviceWorks(works);
     pass(works ? TOGETHER + dice.below(10) : 0);
+  }
+
+  /** The NAS keeps answering reads. A slow write takes longer to detect than a dead NAS. */
+  private void refuseWrites(boolean recovers) {
+    WriteFault fault =
+        dice.pick(
+            List.of(
+                WriteFault.FULL, WriteFault.READ_ONLY, WriteFault.TIMES_OUT, WriteFault.STALLS));
+    note("its writes: " + fault);
+    extended.world.sharedDisk().setWriteFault(fault);
+    pass(2 * TOGETHER);
+    if (recovers) {
+      extended.world.sharedDisk().setWriteFault(WriteFault.NONE);
+    }
   }
 
   private void play(Step step, boolean onFirst) {
@@ -280,6 +299,7 @@ final class PairComparison {
     split = false;
     pair.repairNetwork();
     pair.setDeviceWorks(true);
+    pair.world.sharedDisk().heal();
     for (Machine machine : pair.world.machines()) {
       machine.bmc().heal();
       machine.unfreeze();
