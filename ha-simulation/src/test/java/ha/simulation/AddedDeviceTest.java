@@ -77,7 +77,7 @@ final class AddedDeviceTest {
       pair.split();
       pair.pass(40);
       pair.repairNetwork();
-      pair.pass((double) 15 + FenceDiskAccess.QUIET_PERIOD.toSeconds());
+      pair.pass(15.0 + FenceDiskAccess.QUIET_PERIOD.toSeconds());
       pair.order(pair.active, maintenance(false));
       pair.awaitHealth();
       pair.assertNeverStopped();
