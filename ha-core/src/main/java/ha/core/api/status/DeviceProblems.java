@@ -124,7 +124,7 @@ public interface DeviceProblems {
     @Override
     public String next() {
       return "until the disk has worked for a minute, a server that loses power together with its"
-                 + " BMC does not fail over";
+          + " BMC does not fail over";
     }
 
     @Override
