@@ -355,6 +355,7 @@ type ManagedVolume = {
   bytes: number;
   extraDisks?: { bytes: number }[];
   oldReplicaOf?: string;
+  files?: { mount: string };
   complete: boolean;
   replicas: { node: string }[];
   verify: { last: { at: Instant; differentBytes: number } | null };

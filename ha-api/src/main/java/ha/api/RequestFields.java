@@ -31,7 +31,10 @@ public final class RequestFields {
           Map.entry("PruneBackups.alsoRemove", "1.2"),
           Map.entry("BackupFile.overlay", "1.2"),
           Map.entry("VmPlatform.emulatedDevices", "1.2"),
-          Map.entry("VmPlatform.uefi", "1.2"));
+          Map.entry("VmPlatform.uefi", "1.2"),
+          Map.entry("VmPlatform.randomUuid", "1.2"),
+          Map.entry("StorageTarget.fileSystem", "1.2"),
+          Map.entry("ManagedVolume.files", "1.2"));
 
   private RequestFields() {}
 

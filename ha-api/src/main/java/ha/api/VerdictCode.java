@@ -10,6 +10,7 @@ import java.util.Optional;
 public enum VerdictCode implements Coded {
   ALERT_DELIVERY_NOT_TESTED,
   ALERT_RECIPIENT_MISSING,
+  BACKUP_NEEDS_STOP,
   CHECK_NOT_POSSIBLE,
   CHECK_PENDING,
   FAILOVER_AT_RISK,

@@ -2,11 +2,13 @@ package ha.backup;
 
 import ha.api.Replica;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.backup.BackupSettings;
 import ha.model.backup.BackupStatus;
 import ha.model.backup.BackupSubject;
 import ha.model.ledger.BackupCoverage;
 import ha.model.vm.HypervisorType;
+import ha.model.volume.ManagedVolume;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,6 +38,15 @@ record BackupPlacement(BackupCoverage coverage, BackupSubject subject) {
   /** The node that the planner will probably choose. */
   Optional<NodeName> likelyNode() {
     Optional<NodeName> avoided = avoided();
+    Optional<ManagedVolume> files = coverage.volume(subject).filter(ManagedVolume::hasFiles);
+    if (files.isPresent()) {
+      var running = coverage.record().outages().nodes(new ResourceId(subject.name()));
+      return files.get().nodes().stream()
+          .filter(coverage.record().members()::containsKey)
+          .min(
+              Comparator.<NodeName, Boolean>comparing(node -> avoided.equals(Optional.of(node)))
+                  .thenComparing(node -> !running.contains(node)));
+    }
     return coverage.volume(subject).isEmpty()
         ? Optional.of(new NodeName(subject.name()))
         : replicas()

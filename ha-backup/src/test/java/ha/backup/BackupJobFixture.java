@@ -153,6 +153,8 @@ abstract class BackupJobFixture implements BackupHost.OwnFiles {
                     new TreeMap<>(),
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
+                    new TreeMap<>(),
                     Optional.empty()))
             .toList());
   }

@@ -191,6 +191,8 @@ final class GeneratedRequestsTest {
                       new TreeMap<>(),
                       Optional.empty(),
                       Optional.empty(),
+                      Optional.empty(),
+                      new TreeMap<>(),
                       Optional.empty()))
               .toList();
       var target =

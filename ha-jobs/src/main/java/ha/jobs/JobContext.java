@@ -136,6 +136,12 @@ public record JobContext(
     return state.apply(resource, node) == ResourceStatus.State.PROMOTED;
   }
 
+  /** True if the node can write to the disks: it is their Primary, or has mounted their files. */
+  public boolean isWritable(ManagedVolume volume, NodeName node) {
+    return state.apply(volume.provider(), node)
+        == (volume.hasFiles() ? ResourceStatus.State.STARTED : ResourceStatus.State.PROMOTED);
+  }
+
   public boolean isStopped(ResourceId resource) {
     return states(resource).stream().allMatch(ResourceStatus.State.STOPPED::equals);
   }

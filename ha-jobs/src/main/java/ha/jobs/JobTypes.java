@@ -12,6 +12,7 @@ import ha.model.job.JobPlan;
 import ha.model.job.JobStep;
 import ha.model.ledger.ClusterRecord;
 import ha.model.plan.PlannedAction;
+import ha.model.volume.ManagedVolume;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -91,8 +92,21 @@ public final class JobTypes {
             handlers(step.action()) instanceof NodeHandlers<?> group
                 && group.mustGiveWay(step, activity);
     return record.jobs().stream()
-        .filter(job -> !job.waitingFor().contains(node) || job.step().filter(givesWay).isEmpty())
+        .filter(job ->
+            !job.waitingFor().contains(node)
+                || (job.step().filter(givesWay).isEmpty() && !blocksUnmount(job, running)))
         .toList();
+  }
+
+  /** A file system with an open file cannot be unmounted, and its node would be fenced. */
+  private static boolean blocksUnmount(Job job, List<PlannedAction.Operation> running) {
+    return job.plan().volumes().stream()
+        .filter(ManagedVolume::hasFiles)
+        .anyMatch(volume ->
+            running.stream()
+                .anyMatch(operation ->
+                    operation.operation().equals("stop")
+                        && operation.resource().base().equals(volume.provider().value())));
   }
 
   /** A job can have several: a restore under a new name also creates a VM. */

@@ -94,7 +94,7 @@ public record LeaderStep(JobContext context, Job job) {
         context.members().stream()
             .filter(node ->
                 !context.isOnStandby(node)
-                    && job.plan().volumes().stream().allMatch(one -> one.on(node).isPresent()))
+                    && job.plan().volumes().stream().allMatch(one -> one.nodes().contains(node)))
             .allMatch(causes::containsKey);
     if (exhausted && !causes.isEmpty()) {
       throw failure(

@@ -116,5 +116,8 @@ public final class Formats {
   /** From this format on, a VM may have another UEFI firmware than Debian's. */
   public static final int OTHER_FIRMWARE = 10;
 
+  /** From this format on, the disks of a VM may be files on a file system. */
+  public static final int DISK_FILES = 10;
+
   private Formats() {}
 }

@@ -375,6 +375,8 @@ final class VolumeJobsTest {
                     new TreeMap<>(),
                     Optional.of(KVM_HOST),
                     Optional.empty(),
+                    Optional.empty(),
+                    new TreeMap<>(),
                     Optional.empty()))
             .toList();
     ApiReply reply =

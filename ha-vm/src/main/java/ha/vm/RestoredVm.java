@@ -79,7 +79,8 @@ public record RestoredVm(ResourceId name, VmRecord saved, List<VmRecord> others)
       values.put("disks." + disk.name() + ".size", VmSizes.text(bytes));
     }
     return new VmSpec(old.disksInBootOrder(), old.networks(), old.cloudInit(), values)
-        .withNewVolume(name, volume.name());
+        .withNewVolume(name, volume.name())
+        .storedOn(volume.filesMount());
   }
 
   /** The record on the new volume. Its UUID is new, because that follows from the volume. */

@@ -14,6 +14,7 @@ import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFiles;
 import ha.vm.VmAllocator.DiskSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -86,6 +87,7 @@ public record VmPlanner(
   /** Empty if the VM is as configured, or if only the notation differs. */
   public List<VmChange> changes() throws InvalidVmException {
     requireSameNodes();
+    requireSameFileSystem();
     List<VmChange> changes = new ArrayList<>();
     if (createsVm()) {
       changes.add(new VmChange.VmCreation());
@@ -268,6 +270,17 @@ public record VmPlanner(
           "the disks cannot move to other nodes; set 'storage.nodes' to "
               + volume.get().nodes()
               + ", or replace a server with hactl init --replace");
+    }
+  }
+
+  /** The setting also decides what the VM depends on. */
+  private void requireSameFileSystem() throws InvalidVmException {
+    Optional<ResourceId> actual = volume.flatMap(ManagedVolume::filesMount);
+    if (volume.isPresent() && !actual.equals(spec.fileSystem())) {
+      throw new InvalidVmException(
+          "the disks cannot move; %s, or restore a backup as a new VM"
+              .formatted(
+                  actual.map("set 'file-system' to %s"::formatted).orElse("remove 'file-system'")));
     }
   }
 }

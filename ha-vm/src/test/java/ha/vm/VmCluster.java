@@ -174,6 +174,8 @@ public class VmCluster {
         new TreeMap<>(),
         Optional.of(vm),
         Optional.empty(),
+        Optional.empty(),
+        new TreeMap<>(),
         Optional.empty());
   }
 }

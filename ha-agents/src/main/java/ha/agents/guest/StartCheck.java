@@ -34,6 +34,7 @@ public final class StartCheck {
   private final String connection;
   private final Path scratch;
   private final Set<String> accepted;
+  private final Set<String> expected = ConcurrentHashMap.newKeySet();
   private Optional<HypervisorState> state = Optional.empty();
 
   /** For a job, which can wait for a slow host. */
@@ -57,6 +58,12 @@ public final class StartCheck {
     this.connection = connection;
     this.scratch = scratch;
     this.accepted = accepted;
+  }
+
+  /** These files count as present, because a job or a mount will provide them. */
+  public StartCheck expecting(List<String> paths) {
+    expected.addAll(paths);
+    return this;
   }
 
   /** Only the first successful call queries the hypervisor. */
@@ -103,7 +110,7 @@ public final class StartCheck {
   public List<StartObstacle> obstacles(HypervisorType type, VmDefinition vm, boolean checkMemory)
       throws InterruptedException {
     List<StartObstacle> found = new ArrayList<>();
-    vm.localState().ifPresent(found::add);
+    vm.localState().filter(state -> !expected.contains(state.subject())).ifPresent(found::add);
     try {
       for (StartObstacle path : vm.requiredPaths()) {
         if (!exists(type, path.subject())) {
@@ -136,7 +143,7 @@ public final class StartCheck {
 
   private boolean exists(HypervisorType type, String path)
       throws IOException, InterruptedException {
-    if (path.startsWith("/dev/drbd") || !host.list(path).isEmpty()) {
+    if (path.startsWith("/dev/drbd") || expected.contains(path) || !host.list(path).isEmpty()) {
       return true;
     }
     Path file = Path.of(path);

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** A domain's XML, as libvirt's "Domain XML format" describes it. */
 record DomainXml(String text, XmlTree root) {
@@ -129,8 +130,16 @@ record DomainXml(String text, XmlTree root) {
         .map(Path::of);
   }
 
+  /**
+   * The variables on a device, or in the file of a typed VM. The agent checks and flushes these.
+   */
   Optional<Path> uefiDevice() {
-    return root.attributes("os/nvram/source", "dev").stream().findFirst().map(Path::of);
+    return Stream.concat(
+            root.attributes("os/nvram/source", "dev").stream(),
+            root.attributes("os/nvram/source", "file").stream()
+                .filter(_ -> root.first("metadata/vm").isPresent()))
+        .findFirst()
+        .map(Path::of);
   }
 
   /** Present if the domain has a TPM that the agent runs, as {@link FirmwareXml} describes it. */

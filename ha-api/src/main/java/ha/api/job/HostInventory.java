@@ -23,6 +23,8 @@ import java.util.TreeMap;
  * @param ocfs2Configuration the text of {@code /etc/ocfs2/cluster.conf}
  * @param openDevices how each open DRBD device is used, by its path, as the end of a sentence
  * @param drbd9 present if the loaded kernel module is DRBD 9
+ * @param fileSystems those that could store the disks of VMs, by their directories
+ * @param xenGuest the result for {@link InventoryQuery#xenGuest}
  */
 public record HostInventory(
     NodeName node,
@@ -40,7 +42,9 @@ public record HostInventory(
     SortedMap<String, String> openDevices,
     Optional<VmHost> vm,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LibraryFacts> library,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> drbd9) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> drbd9,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, FileSystemUsage> fileSystems,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<XenGuestFacts> xenGuest) {
 
   public static final String DRBD_MODULE = "drbd";
 
@@ -53,6 +57,39 @@ public record HostInventory(
     minors = List.copyOf(minors);
     ports = List.copyOf(ports);
     openDevices = FixedMap.copyOf(openDevices);
+    fileSystems = FixedMap.copyOf(fileSystems);
+  }
+
+  public HostInventory with(XenGuestFacts guest) {
+    return new HostInventory(
+        node,
+        hostName,
+        addresses,
+        missingPrograms,
+        volumeGroups,
+        deviceNames,
+        drbdResources,
+        minors,
+        ports,
+        disk,
+        mountPointInUse,
+        ocfs2Configuration,
+        openDevices,
+        vm,
+        library,
+        drbd9,
+        fileSystems,
+        Optional.of(guest));
+  }
+
+  /** The size of a mounted file system. */
+  public record FileSystemUsage(long bytes, long freeBytes) {
+    /** Below this share of free space, the cluster warns. */
+    public static final int LOW_PERCENT = 10;
+
+    public int freePercent() {
+      return (int) (100 * freeBytes / Math.max(1, bytes));
+    }
   }
 
   /** The answer to a query about the image library, which needs no other facts. */
@@ -73,6 +110,8 @@ public record HostInventory(
         new TreeMap<>(),
         Optional.empty(),
         Optional.of(library),
+        Optional.empty(),
+        new TreeMap<>(),
         Optional.empty());
   }
 
@@ -89,7 +128,17 @@ public record HostInventory(
       Optional<String> disk,
       Optional<String> mountPoint,
       Optional<VmHost.VmQuery> vm,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<VolumeRequest.ImageRequest> image) {
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<VolumeRequest.ImageRequest> image,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<XenGuestFacts.XenGuestQuery> xenGuest) {
+
+    public InventoryQuery(
+        Optional<String> disk,
+        Optional<String> mountPoint,
+        Optional<VmHost.VmQuery> vm,
+        Optional<VolumeRequest.ImageRequest> image) {
+      this(disk, mountPoint, vm, image, Optional.empty());
+    }
+
     public InventoryQuery(
         Optional<String> disk, Optional<String> mountPoint, Optional<VmHost.VmQuery> vm) {
       this(disk, mountPoint, vm, Optional.empty());

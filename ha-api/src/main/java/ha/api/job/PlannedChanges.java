@@ -30,6 +30,10 @@ public final class PlannedChanges {
   private static final Map<JobAction, BiConsumer<PlannedChanges, JobStep>> BY_ACTION =
       Map.ofEntries(
           Map.entry(JobAction.ZERO, PlannedChanges::addNewDisk),
+          Map.entry(JobAction.CREATE_FILE, PlannedChanges::addNewDisk),
+          Map.entry(
+              JobAction.GROW_FILE, (all, step) -> all.addDisk(PlannedChangeKind.GROW_DISK, step)),
+          Map.entry(JobAction.DELETE_FILES, PlannedChanges::addDeletion),
           Map.entry(JobAction.FILL_FROM_BACKUP, PlannedChanges::addNewDisk),
           Map.entry(JobAction.FILL_FROM_SNAPSHOT, PlannedChanges::addNewDisk),
           Map.entry(

@@ -35,12 +35,15 @@ public sealed interface VolumeRequest {
    * @param disks blank disks on which to create a volume group, by node; the key {@code *} means
    *     all nodes
    * @param link the index of the cluster link that replicates; absent: the last one
+   * @param fileSystem for a VM whose disks are files: a volume with a cluster file system, or the
+   *     resource that mounts one
    */
   record StorageTarget(
       List<NodeName> nodes,
       Optional<String> volumeGroup,
       SortedMap<String, String> disks,
-      Optional<Integer> link) {
+      Optional<Integer> link,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ResourceId> fileSystem) {
     public static final String ALL_NODES = "*";
     public static final StorageTarget DEFAULT =
         new StorageTarget(List.of(), Optional.empty(), new TreeMap<>(), Optional.empty());
@@ -48,6 +51,18 @@ public sealed interface VolumeRequest {
     public StorageTarget {
       nodes = List.copyOf(nodes);
       disks = FixedMap.copyOf(disks);
+    }
+
+    public StorageTarget(
+        List<NodeName> nodes,
+        Optional<String> volumeGroup,
+        SortedMap<String, String> disks,
+        Optional<Integer> link) {
+      this(nodes, volumeGroup, disks, link, Optional.empty());
+    }
+
+    public StorageTarget on(Optional<ResourceId> mount) {
+      return new StorageTarget(nodes, volumeGroup, disks, link, mount);
     }
 
     /** By node, like {@link #disks}. LVM allows neither a comma nor an equals sign in a name. */
@@ -213,7 +228,10 @@ public sealed interface VolumeRequest {
     }
   }
 
-  /** Moves a VM that an older {@code hactl vm create} has made to the section {@code vms}. */
+  /**
+   * Moves a Xen VM, or one that an older {@code hactl vm create} has made, to the section {@code
+   * vms}.
+   */
   record ConvertVm(ResourceId name) implements VmRequest {}
 
   /** {@code yaml} is the revision {@code base} with a resource for the guest on {@code node}. */

@@ -126,6 +126,9 @@ public final class BitmapSteps {
 
   /** It changes with everything that writes to the replica below QEMU. */
   private String replicaState() throws IOException, InterruptedException {
+    if (job.volume().hasFiles()) {
+      return "files"; // The spot check finds a write past QEMU.
+    }
     StorageTools tools = new StorageTools(job.run().service(StorageHost.class));
     List<ExtentRange> extents = tools.query(LvmDriver.extents());
     List<Object> state = new ArrayList<>();

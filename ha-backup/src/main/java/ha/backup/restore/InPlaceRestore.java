@@ -26,6 +26,7 @@ import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
+import ha.model.volume.VolumeFiles;
 import ha.storage.job.VolumeResources;
 import ha.storage.plan.KnownVolumes;
 import ha.storage.plan.Preflight;
@@ -83,6 +84,10 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
     List<String> words = new ArrayList<>();
     words.add("--nodes");
     words.add(volume.nodes().stream().map(NodeName::value).collect(Collectors.joining(",")));
+    volume
+        .files()
+        .filter(VolumeFiles::isOnAllNodes)
+        .ifPresent(files -> words.addAll(List.of("--file-system", files.mount().value())));
     for (ManagedVolume.Backing replica : volume.replicas()) {
       words.addAll(List.of("--vg", replica.node() + "=" + replica.volumeGroup()));
     }
@@ -143,6 +148,10 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
 
   private JobPlan volume() throws Refusal {
     ManagedVolume volume = confirmed(request.name());
+    if (volume.hasFiles()) {
+      throw RestoreRequests.mismatch(
+          "the backup contains no VM, but '" + volume.name() + "' has the files of one", AS_NEW);
+    }
     Optional<VolumeFileSystem.Type> saved =
         request.manifest().volume().flatMap(ManagedVolume::fileSystem).map(VolumeFileSystem::type);
     if (!volume.fileSystem().map(VolumeFileSystem::type).equals(saved)) {
@@ -151,6 +160,7 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
               .formatted(saved.map(VolumeFileSystem.Type::text).orElse("raw disks"), volume.name()),
           AS_NEW);
     }
+    new KnownVolumes(preflight).requireNoFilesOn(volume);
     if (saved.isEmpty()) {
       requireOnlyRawUsers(volume);
     }
@@ -187,8 +197,7 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
   private OverwriteSteps overwrite(ManagedVolume volume) throws Refusal {
     for (BackupFile file : files()) {
       int number = file.disk().orElseThrow();
-      if (!volume.numbers().contains(number)
-          || ManagedVolume.deviceBytes(volume.disk(number).backingBytes()) < file.bytes()) {
+      if (!volume.numbers().contains(number) || volume.disk(number).guestBytes() < file.bytes()) {
         throw RestoreRequests.mismatch(
             "%s of the backup is larger than its disk in '%s'"
                 .formatted(file.name(), volume.name()),
@@ -209,7 +218,7 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
                       .map(vm -> ", which is now named " + vm.name())
                       .orElse("")));
     }
-    if (!volume.snapshots().isEmpty()) {
+    if (!volume.snapshots().isEmpty() && !volume.hasFiles()) {
       draft.warnings.add("The restore can fill the VM's snapshots, which makes them invalid.");
     }
     return OverwriteSteps.of(preflight, volume, volume.nodes());

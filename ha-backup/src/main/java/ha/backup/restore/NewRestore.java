@@ -6,6 +6,7 @@ import ha.api.VmErrors;
 import ha.api.VolumeError;
 import ha.api.job.VolumeRequest.ChangeVm;
 import ha.api.job.VolumeRequest.RestoreAsNew;
+import ha.api.job.VolumeRequest.StorageTarget;
 import ha.host.domain.VmRenderer;
 import ha.jobs.JobContext;
 import ha.jobs.JobDraft;
@@ -28,9 +29,9 @@ import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
+import ha.model.volume.VolumeFiles;
 import ha.storage.job.VolumeResources;
 import ha.storage.plan.DiskChanges;
-import ha.storage.plan.NewVolumes;
 import ha.storage.plan.Preflight;
 import ha.storage.plan.VolumePlans;
 import ha.storage.plan.VolumeRequests;
@@ -60,6 +61,7 @@ final class NewRestore {
   private final ResourceId name;
   private final BackupManifest manifest;
   private final ManagedVolume saved;
+  private final StorageTarget target;
 
   NewRestore(Preflight preflight, JobDraft draft, RestoreAsNew request) {
     this.preflight = preflight;
@@ -69,6 +71,18 @@ final class NewRestore {
     name = request.name();
     manifest = request.manifest();
     saved = manifest.volume().orElseThrow();
+    // Without an option, files return to their file system if this cluster has it.
+    target =
+        request.target().equals(StorageTarget.DEFAULT)
+            ? request
+                .target()
+                .on(
+                    saved
+                        .files()
+                        .filter(VolumeFiles::isOnAllNodes)
+                        .map(VolumeFiles::mount)
+                        .filter(context::defines))
+            : request.target();
   }
 
   JobPlan plan() throws Refusal {
@@ -88,15 +102,14 @@ final class NewRestore {
   private JobPlan vm(VmRecord old) throws Refusal, InvalidVmException {
     checkRequest(old);
     ResourceId volumeName = new VmNames(context).newVolume(name);
-    List<NodeName> nodes = preflight.pair(request.target());
+    List<NodeName> nodes = preflight.pair(target);
     VmHosts hosts = new VmHosts(preflight, nodes, request.vmQuery().orElseThrow().hypervisor());
     hosts.requireFreeName(name);
     RestoredVm restored =
         new RestoredVm(name, old, new VmJobs(context.record()).recordedAndPlanned().toList());
 
     List<DiskChanges.NewDisk> sizes = sizes();
-    ManagedVolume blank =
-        new DiskChanges(preflight).create(volumeName, request.target(), sizes, one -> one);
+    ManagedVolume blank = new DiskChanges(preflight).create(volumeName, target, sizes, one -> one);
 
     RestoreHosts place = new RestoreHosts(hosts, context.record(), draft.warnings);
     VmSpec spec =
@@ -111,7 +124,7 @@ final class NewRestore {
     ManagedVolume volume =
         disks.create(
             volumeName,
-            request.target(),
+            target,
             sizes,
             one ->
                 one.withRestoredFrom(origin())
@@ -149,10 +162,14 @@ final class NewRestore {
     context.locks().requireFree(VmJobs.LOCK, name);
     requireNoMount();
     for (String key : request.settings().keySet()) {
-      if (key.equals("volume") || key.startsWith("disks.") || key.startsWith("storage.")) {
+      if (key.equals("volume")
+          || key.equals(VmSpec.FILE_SYSTEM)
+          || key.startsWith("disks.")
+          || key.startsWith("storage.")) {
         throw Refusal.invalid(
             "'" + key + "' cannot be set during a restore",
-            "choose the storage with --vg or --disk, and change the disks afterward");
+            "choose the storage with --vg, --disk or --file-system, and change the disks"
+                + " afterward");
       }
     }
     boolean xen = request.vmQuery().orElseThrow().hypervisor().orElseThrow() == HypervisorType.XEN;
@@ -176,13 +193,13 @@ final class NewRestore {
 
   private VmSpec requested(VmSpec spec, List<NodeName> nodes) throws Refusal {
     VmSpec next = RequestedSpecs.changed(spec, ChangeVm.of(name, request.settings(), List.of()));
-    if (nodes.size() > 1 && !request.target().nodes().isEmpty()) {
+    if (nodes.size() > 1 && !target.nodes().isEmpty()) {
       next = next.with("storage.nodes", nodes.getFirst() + "\n" + nodes.getLast());
     }
-    if (request.target().commonVolumeGroup().isPresent()) {
-      next = next.with("storage.volume-group", request.target().commonVolumeGroup().get());
+    if (target.commonVolumeGroup().isPresent()) {
+      next = next.with("storage.volume-group", target.commonVolumeGroup().get());
     }
-    Optional<Integer> link = request.target().link();
+    Optional<Integer> link = target.link();
     return link.isEmpty() ? next : next.with("storage.link", link.get().toString());
   }
 
@@ -214,11 +231,8 @@ final class NewRestore {
     for (BackupFile file : manifest.files()) {
       int number = file.disk().orElseThrow();
       disks.add(
-          DiskCopies.sized(
-              new NewVolumes(preflight, request.target()),
-              number,
-              saved.disk(number).bytes(),
-              file.bytes()));
+          new DiskChanges(preflight)
+              .forCopy(target, number, saved.disk(number).bytes(), file.bytes()));
     }
     disks.sort(Comparator.comparingInt(DiskChanges.NewDisk::number));
     return disks;
@@ -228,9 +242,11 @@ final class NewRestore {
     requireFree(name, VolumeError.VOLUME_EXISTS);
     if (!request.settings().isEmpty()
         || request.bridge().isPresent()
-        || request.start().isPresent()) {
+        || request.start().isPresent()
+        || target.fileSystem().isPresent()) {
       throw Refusal.invalid(
-          "the backup contains a volume, not a VM", "omit --set, --bridge, --start and --no-start");
+          "the backup contains a volume, not a VM",
+          "omit --set, --bridge, --file-system, --start and --no-start");
     }
     return saved.fileSystem().isPresent() ? fileSystem() : rawVolume();
   }
@@ -239,7 +255,7 @@ final class NewRestore {
     requireNoMount();
     DiskChanges disks = new DiskChanges(preflight);
     ManagedVolume volume =
-        disks.create(name, request.target(), sizes(), one -> one.withRestoredFrom(origin()));
+        disks.create(name, target, sizes(), one -> one.withRestoredFrom(origin()));
     draft.check(new VolumeResources(context, volume).added());
     disks.reserved().forEach(draft::record);
     draft.warnings.add(
@@ -281,11 +297,7 @@ final class NewRestore {
     ManagedVolume volume =
         new DiskChanges(preflight)
             .newVolume(
-                request.target(),
-                name,
-                sizes().getFirst().bytes(),
-                Optional.of(fileSystem),
-                Optional.empty())
+                target, name, sizes().getFirst().bytes(), Optional.of(fileSystem), Optional.empty())
             .withRestoredFrom(origin());
     JobPlan blank = VolumePlans.create(volume, preflight.configuresOcfs2(volume, volume.nodes()));
     draft.check(new VolumeResources(context, volume).added());

@@ -9,8 +9,8 @@ import ha.model.job.JobStep;
 import ha.model.job.RestoreDetail;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
+import ha.storage.host.DiskAccess;
 import ha.storage.host.DiskOverwrite;
-import ha.storage.host.ReplicaSteps;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
 import ha.vm.copy.NewDiskWriter;
@@ -61,19 +61,16 @@ record RestoreRunner(StorageHost host, NodeStep run, RestoreDetail backup) {
 
   private void fill(FileReading reading, ManagedVolume disk)
       throws IOException, InterruptedException {
-    new ReplicaSteps(run)
-        .fill(
-            "the backup was copied",
-            requireInSync -> {
-              NewDiskWriter writer = new NewDiskWriter(host, disk.device(), requireInSync);
-              reading.each(
-                  (file, content, progress) -> writer.write(content, file.bytes(), progress));
-              if (disk.fileSystem()
-                  .filter(fs -> fs.type() == VolumeFileSystem.Type.XFS)
-                  .isPresent()) {
-                renewXfsUuid(disk.device());
-              }
-            });
+    DiskAccess.fill(
+        run,
+        "the backup was copied",
+        requireInSync -> {
+          NewDiskWriter writer = new NewDiskWriter(host, disk.device(), requireInSync);
+          reading.each((file, content, progress) -> writer.write(content, file.bytes(), progress));
+          if (disk.fileSystem().filter(fs -> fs.type() == VolumeFileSystem.Type.XFS).isPresent()) {
+            renewXfsUuid(disk.device());
+          }
+        });
   }
 
   /**

@@ -21,9 +21,9 @@ import java.util.BitSet;
 import java.util.Optional;
 
 /**
- * One disk of an LVM snapshot.
+ * One disk of a snapshot.
  *
- * @param bytes the size of the guest's disk; the device is larger
+ * @param bytes the size of the guest's disk; a logical volume is larger
  */
 public record SnapshotDevice(StorageHost host, String path, long bytes) {
   private static final int BUFFER_BYTES = 16 * BLOCK;

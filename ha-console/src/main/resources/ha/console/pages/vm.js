@@ -158,7 +158,7 @@ const convertButton = ({ name, volumes }) =>
 
 /** @param {VmFacts} vm */
 const sshButton = ({ volumes: [volume] }) =>
-  volume?.replicas.length > 1 &&
+  (volume?.files || volume?.replicas.length > 1) &&
   jobButton("Set up SSH", "Set up SSH between the nodes", JobForm, {
     fields: el(
       "p",

@@ -67,7 +67,7 @@ function VolumeTable({ status, open }) {
   return answered(asked, ([managed, replicated, { jobs }]) => {
     if (!managed.volumes.length) return nothing("The cluster has created no volumes.");
     const rows = managed.volumes.map((volume) => {
-      const { name, complete, replicas, extraDisks = [] } = volume;
+      const { name, complete, replicas, files, extraDisks = [] } = volume;
       const { last } = volume.verify;
       const sizes = [volume, ...extraDisks].map(({ bytes }) => Number((bytes / GIB).toFixed(2)));
       const { current = [], inSync = true } =
@@ -81,15 +81,19 @@ function VolumeTable({ status, open }) {
       const job = jobs.find(
         (one) => isActive(one) && one.plan.volumes.some((v) => v.name === name),
       );
-      const buttons = ["Grow", "Verify", "Remove"].map((verb) =>
+      const buttons = ["Grow", ...(files ? [] : ["Verify"]), "Remove"].map((verb) =>
         dialogButton(verb, () => open({ verb, volume: name, severalDisks: sizes.length > 1 })),
       );
+      const size = ranked(
+        sizes.reduce((a, b) => a + b),
+        `${sizes.join(" + ")} GiB`,
+      );
+      const commands = admin ? [el("div.tools", buttons)] : [];
+      if (files && complete)
+        return [name, size, ["files on ", resourceLink(files.mount)], "-", "-", ...commands];
       return [
         resourceLink(name),
-        ranked(
-          sizes.reduce((a, b) => a + b),
-          `${sizes.join(" + ")} GiB`,
-        ),
+        size,
         !complete
           ? job
             ? signed("busy", jobTitle(job))
@@ -113,7 +117,7 @@ function VolumeTable({ status, open }) {
               ago(last.at),
             )
           : "never",
-        ...(admin ? [el("div.tools", buttons)] : []),
+        ...commands,
       ];
     });
     return list(

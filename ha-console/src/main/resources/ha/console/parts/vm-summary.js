@@ -82,6 +82,8 @@ function addresses(found, vm) {
 /** @param {{ vm: VmFacts, resource: ResourceStatus, status: ClusterStatus }} props */
 export function Replicas({ vm, resource, status }) {
   if (!vm.volumes.length) return nothing("The VM has no volume that the cluster has created.");
+  const [{ files }] = vm.volumes;
+  if (files) return el("p", "The disks are files on ", resourceLink(files.mount), ".");
   const here = settledNode(resource);
   const rows = vm.volumes.flatMap(({ name, replicas }) => {
     const { current = [] } = vm.replicated.find((one) => one.resource === name) ?? {};

@@ -29,13 +29,14 @@ public record FirmwareXml(VmRecord vm) {
         device ->
             """
             <loader readonly='yes' secure='yes' type='pflash'%s>%s</loader>
-            <nvram type='block'%s><source dev='%s'/></nvram>
+            <nvram type='%s'%s><source %s/></nvram>
             """
                 .formatted(
                     raw ? "" : " format='" + code.format().driver() + "'",
                     code.path(),
+                    LibvirtRenderer.sourceType(vm),
                     raw ? "" : " format='raw'",
-                    device));
+                    LibvirtRenderer.source(vm, device)));
   }
 
   /** System Management Mode keeps the guest's kernel from writing to the variables directly. */

@@ -164,14 +164,15 @@ final class LibvirtRenderer implements VmRenderer {
     boolean converted = vm.convertedFrom().isPresent() && disk.port() == PciLayout.INLINE_DISK;
     DiskBus bus = vm.spec().bus(disk.name());
     return """
-    <disk type='block' device='disk'>
+    <disk type='%s' device='disk'>
       <driver name='qemu' type='raw' cache='none' io='native'%s/>
-      <source dev='%s'/><target dev='%s' bus='%s'/>%s%s
+      <source %s/><target dev='%s' bus='%s'/>%s%s
     </disk>
     """
         .formatted(
+            sourceType(vm),
             vm.spec().flag("discard") ? " discard='unmap'" : "",
-            disk.source(),
+            source(vm, disk.source()),
             bus == DiskBus.VIRTIO ? disk.address() : DrivePorts.target(disk),
             Spelling.of(bus),
             converted ? "" : "<serial>" + disk.name() + "</serial>",
@@ -182,6 +183,15 @@ final class LibvirtRenderer implements VmRenderer {
                       .formatted(DrivePorts.port(disk) - 1);
               case SATA -> "";
             });
+  }
+
+  static String sourceType(VmRecord vm) {
+    return vm.spec().fileSystem().isPresent() ? "file" : "block";
+  }
+
+  /** The attribute that names a disk or the UEFI variables. */
+  static String source(VmRecord vm, String path) {
+    return (vm.spec().fileSystem().isPresent() ? "file" : "dev") + "='" + path + "'";
   }
 
   private static String pci(int port) {
@@ -264,7 +274,10 @@ final class LibvirtRenderer implements VmRenderer {
               .filter(VmSpec.CDROM::equals)
               .orElse(
                   names.getOrDefault(
-                      device.attribute("source", "dev") + device.attribute("mac", "address"), ""));
+                      device.attribute("source", "dev")
+                          + device.attribute("source", "file")
+                          + device.attribute("mac", "address"),
+                      ""));
       int order = vm.bootOrder().indexOf(name) + 1;
       if (order > 0) {
         device.children().add(XmlTree.parseEditable("<boot order='" + order + "'/>"));

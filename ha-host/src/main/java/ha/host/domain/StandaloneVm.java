@@ -29,6 +29,7 @@ public record StandaloneVm(VmRecord vm, Path directory) {
   public String definition() {
     SortedMap<String, String> values = new TreeMap<>(vm.spec().values());
     values.remove(VmSpec.ISO);
+    values.remove(VmSpec.FILE_SYSTEM);
     String text =
         VmRenderer.render(
             vm.with(

@@ -39,12 +39,8 @@ public final class XenRenderer implements VmRenderer {
   /** The type is recorded, so that it stays when the user removes the ISO after an installation. */
   public static VmPlatform platform(VmSpec spec) {
     return new VmPlatform(
-        spec.value(TYPE).orElse(spec.iso().isPresent() ? HVM : "pvh"),
-        "",
-        List.of(),
-        Optional.of(true),
-        Optional.empty(),
-        Optional.empty());
+            spec.value(TYPE).orElse(spec.iso().isPresent() ? HVM : "pvh"), "", List.of())
+        .withCdDrive();
   }
 
   /** True if the guest needs {@link #BOOT_LOADER} instead of QEMU. */
@@ -114,8 +110,7 @@ public final class XenRenderer implements VmRenderer {
         .ifPresent(disks::add);
     return """
     name = "%s"
-    uuid = "%s"
-    %s
+    %s%s
     memory = %s
     vcpus = %s
     disk = %s
@@ -126,7 +121,7 @@ public final class XenRenderer implements VmRenderer {
     """
             .formatted(
                 vm.name(),
-                vm.uuid(),
+                vm.platform().randomUuid().isPresent() ? "" : "uuid = \"" + vm.uuid() + "\"\n",
                 boot,
                 spec.memoryBytes() >> 20,
                 spec.cpus(),
@@ -160,7 +155,13 @@ public final class XenRenderer implements VmRenderer {
   @Override
   public String device(VmRecord vm, VmDevice device) {
     return switch (device.type()) {
-      case DISK -> "format=raw,vdev=" + device.address() + ",access=rw,target=" + device.source();
+      // A discard would punch a hole into the file, and a later write could find no space.
+      case DISK ->
+          "format=raw,vdev=%s,access=rw,%starget=%s"
+              .formatted(
+                  device.address(),
+                  vm.spec().fileSystem().isPresent() ? "no-discard," : "",
+                  device.source());
       // The first four disks of an HVM guest are also IDE disks, which cannot be read-only.
       case SEED ->
           "format=raw,vdev=%s,access=ro,target=%s"

@@ -16,7 +16,7 @@ import java.util.Set;
 public record MountedFileSystem(
     Primitive resource, String device, String directory, String type, List<String> options) {
 
-  private static final Set<String> OF_CLUSTERS = Set.of("ocfs2", "gfs2");
+  
 
   public MountedFileSystem {
     options = List.copyOf(options);
@@ -49,6 +49,6 @@ public record MountedFileSystem(
 
   /** Whether several nodes may write it at once. */
   public boolean ofCluster() {
-    return OF_CLUSTERS.contains(type);
+    return VolumeFileSystem.isClusterType(type);
   }
 }

@@ -176,6 +176,13 @@ public enum JobAction {
   WAIT_FOR_NEW_SERVER("wait until a server joins in place of %s", Trait.INTERRUPTIBLE),
   ACTIVATE_NEW_SERVER("wait until the new server is a member, and give it a vote", Trait.PLAIN),
   WAIT_FOR_NEW_REPLICAS("copy the volumes to the new server, in a job each", Trait.INTERRUPTIBLE),
+  CREATE_FILE("allocate the file for %s", Trait.FAILS_IF_OFF),
+  ALLOCATE_FILE("allocate any holes in the file of %s", Trait.FAILS_IF_OFF),
+  GROW_FILE("grow the file of %s", Trait.FAILS_IF_OFF),
+  RESIZE_GUEST_FILE(
+      "report the new size of %s to its VM, if that is running", Trait.SKIPPED_IF_OFF),
+  DELETE_FILES("delete the files of %s and all their data", Trait.ONE_NODE),
+  DELETE_SEED("delete the cloud-init settings of %s", Trait.SKIPPED_IF_OFF),
   MEASURE_DISK("measure the bare disk", Trait.INTERRUPTIBLE),
   MEASURE_ONE_WRITER("measure one writer", Trait.INTERRUPTIBLE),
   MEASURE_TWO_WRITERS("measure two writers on one volume", Trait.INTERRUPTIBLE),

@@ -16,6 +16,7 @@ import ha.model.volume.ManagedVolume;
 import ha.model.yaml.check.ResourceDependencies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -39,6 +40,7 @@ public final class VolumeOwnership {
   private static final Pattern XML_COMMENT = Pattern.compile("(?s)<!--.*?(-->|\\z)");
 
   private final List<ManagedVolume> volumes;
+  private final Map<ResourceId, List<ManagedVolume>> files = new TreeMap<>();
   private final ResourceDependencies dependencies;
   private final List<Primitive> drbdResources;
   private final SortedMap<ResourceId, DeviceUser> users = new TreeMap<>();
@@ -60,7 +62,8 @@ public final class VolumeOwnership {
       Definitions definitions,
       List<ManagedVolume> volumes,
       Function<Primitive, Optional<String>> definitionOf) {
-    this.volumes = volumes.stream().filter(volume -> !volume.isOldReplica()).toList();
+    this.volumes =
+        volumes.stream().filter(volume -> !volume.isOldReplica() && !volume.hasFiles()).toList();
     dependencies = new ResourceDependencies(definitions);
     drbdResources = definitions.primitives().stream().filter(DrbdVolumes::isOne).toList();
     for (Primitive resource : definitions.primitives()) {
@@ -71,6 +74,15 @@ public final class VolumeOwnership {
               : MountedFileSystem.of(resource)
                   .flatMap(MountedFileSystem::disk)
                   .map(DeviceName::path);
+      // Files have no devices that could be reused, so the VM's entry is enough.
+      Optional.ofNullable(definitions.vms().get(resource.id()))
+          .ifPresent(spec ->
+              files.put(
+                  resource.id(),
+                  volumes.stream()
+                      .filter(
+                          one -> one.hasFiles() && one.name().equals(spec.volume(resource.id())))
+                      .toList()));
       text.map(found ->
               new DeviceUser(resource.id(), devices(found), GuestIdentity.generatedUuid(found)))
           .filter(user -> !user.devices().isEmpty())
@@ -102,7 +114,7 @@ public final class VolumeOwnership {
     VolumeOwnership ownership =
         new VolumeOwnership(definitions, record.volumes(), _ -> Optional.empty());
     for (VmRecord vm : record.vms()) {
-      if (definitions.vms().containsKey(vm.name())) {
+      if (definitions.vms().containsKey(vm.name()) && vm.spec().fileSystem().isEmpty()) {
         List<String> disks =
             vm.attached(VmDevice.DeviceType.DISK).stream().map(VmDevice::source).toList();
         ownership.users.put(vm.name(), new DeviceUser(vm.name(), disks, Optional.of(vm.uuid())));
@@ -181,7 +193,7 @@ public final class VolumeOwnership {
     DeviceUser user = users.get(resource);
     if (user == null
         || (user.uuid().isPresent() && volumes.stream().noneMatch(user::wasCreatedOn))) {
-      return List.of();
+      return files.getOrDefault(resource, List.of());
     }
     return user.devices().stream()
         .filter(device -> conflict(user, device).isEmpty())

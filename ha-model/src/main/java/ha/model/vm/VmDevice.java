@@ -8,8 +8,8 @@ import java.util.Optional;
  * @param name its key under {@code disks} or {@code networks}
  * @param address a disk's target, such as {@code vda}, or a network's MAC address
  * @param port the PCIe root port, which is also the guest's bus number; Xen ignores it
- * @param source the DRBD device, the seed file or the bridge
- * @param volumeNumber the number within the VM's DRBD resource, if the device stores data there
+ * @param source the DRBD device, the file or the bridge
+ * @param volumeNumber the number within the VM's volume, if the device stores data there
  * @param detached true if the configuration no longer lists it; a disk keeps its data
  */
 public record VmDevice(

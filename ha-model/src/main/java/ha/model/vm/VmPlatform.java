@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param emulatedDevices true if a Xen HVM guest has a USB tablet, and IDE disks after its first
  *     one; absent for older VMs
  * @param uefi absent for {@link UefiFirmware#DEBIAN}
+ * @param randomUuid true for a converted Xen guest whose definition had no UUID. Only its name
+ *     identifies it.
  */
 public record VmPlatform(
     String machineType,
@@ -21,10 +23,18 @@ public record VmPlatform(
     List<String> cpuFeatures,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> cdDrive,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> emulatedDevices,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<UefiFirmware> uefi) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<UefiFirmware> uefi,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> randomUuid) {
 
   public VmPlatform(String machineType, String cpuModel, List<String> cpuFeatures) {
-    this(machineType, cpuModel, cpuFeatures, Optional.empty(), Optional.empty(), Optional.empty());
+    this(
+        machineType,
+        cpuModel,
+        cpuFeatures,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   public VmPlatform {
@@ -32,13 +42,25 @@ public record VmPlatform(
   }
 
   public VmPlatform withEmulatedDevices() {
-    return new VmPlatform(machineType, cpuModel, cpuFeatures, cdDrive, Optional.of(true), uefi);
+    return new VmPlatform(
+        machineType, cpuModel, cpuFeatures, cdDrive, Optional.of(true), uefi, randomUuid);
+  }
+
+  public VmPlatform withCdDrive() {
+    return new VmPlatform(
+        machineType, cpuModel, cpuFeatures, Optional.of(true), emulatedDevices, uefi, randomUuid);
+  }
+
+  public VmPlatform withRandomUuid() {
+    return new VmPlatform(
+        machineType, cpuModel, cpuFeatures, cdDrive, emulatedDevices, uefi, Optional.of(true));
   }
 
   public VmPlatform with(UefiFirmware firmware) {
     Optional<UefiFirmware> other =
         Optional.of(firmware).filter(one -> !one.equals(UefiFirmware.DEBIAN));
-    return new VmPlatform(machineType, cpuModel, cpuFeatures, cdDrive, emulatedDevices, other);
+    return new VmPlatform(
+        machineType, cpuModel, cpuFeatures, cdDrive, emulatedDevices, other, randomUuid);
   }
 
   public UefiFirmware firmware() {

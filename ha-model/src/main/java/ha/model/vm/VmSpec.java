@@ -8,6 +8,7 @@ import ha.model.key.Key;
 import ha.model.key.Kind;
 import ha.model.key.Spelling;
 import ha.model.vm.DiskImage.ImageFormat;
+import ha.model.volume.VolumeFiles;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +50,7 @@ public record VmSpec(
   public static final String CDROM = "cdrom";
   public static final String DESCRIPTION = "description";
   public static final String NEW_VOLUME = "storage.name";
+  public static final String FILE_SYSTEM = "file-system";
   public static final String START_ON = "start-on";
   public static final String RAW = "raw";
   public static final String OS = "os";
@@ -161,6 +163,19 @@ public record VmSpec(
   /** Present if the section {@code resources} defines the VM's volume. */
   public Optional<ResourceId> existingVolume() {
     return value("volume").map(ResourceId::new);
+  }
+
+  /** Present if the disks are files: the resource that mounts their file system. */
+  public Optional<ResourceId> fileSystem() {
+    return value(FILE_SYSTEM).map(ResourceId::new);
+  }
+
+  /** Sets or removes {@link #fileSystem}. */
+  public VmSpec storedOn(Optional<ResourceId> mount) {
+    SortedMap<String, String> changed = new TreeMap<>(values);
+    changed.remove(FILE_SYSTEM);
+    mount.ifPresent(resource -> changed.put(FILE_SYSTEM, resource.value()));
+    return new VmSpec(disks, networks, cloudInit, changed);
   }
 
   public ResourceId volume(ResourceId vm) {

@@ -3,6 +3,7 @@ package ha.model.vm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -95,6 +96,19 @@ public record XlSettings(SortedMap<String, List<String>> tokens, Optional<Intege
   /** Empty if the key is not set, or is a list. */
   public Optional<String> value(String key) {
     return Optional.ofNullable(tokens.get(key)).filter(all -> all.size() == 1).map(List::getFirst);
+  }
+
+  /** The assignment of a key that is set. xl reads a quoted number like a plain one. */
+  public String statement(String key) {
+    StringBuilder text = new StringBuilder(key + " = ");
+    boolean afterItem = false;
+    for (String token : Objects.requireNonNull(tokens.get(key))) {
+      char quote = token.contains("\"") && !token.contains("'") ? '\'' : '"';
+      text.append(afterItem && !token.equals("]") ? ", " : "");
+      text.append(token.equals("[") || token.equals("]") ? token : quote + token + quote);
+      afterItem = !token.equals("[");
+    }
+    return text.toString();
   }
 
   public Optional<Long> number(String key) {

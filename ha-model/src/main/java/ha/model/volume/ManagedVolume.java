@@ -7,8 +7,10 @@ import ha.model.vm.CloudInitSeed;
 import ha.model.vm.FirmwareVolume;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
@@ -16,14 +18,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A DRBD volume that the cluster has created. It is part of the cluster state, not of the
- * configuration, so that no configuration change can remove its data (safety rule S14).
+ * A DRBD volume that the cluster has created, or the disk files of one VM. It is part of the
+ * cluster state, not of the configuration, so that no configuration change can remove its data
+ * (safety rule S14).
  *
  * @param name also the name of its cluster resource and of its DRBD resource
  * @param id tags its logical volumes; a later volume with the same name gets another one
  * @param bytes the minimum usable size
  * @param backingBytes the size of each logical volume, including the DRBD metadata
- * @param replicas two, or one until {@code volume replicate} adds the second
+ * @param replicas two, or one until {@code volume replicate} adds the second; none for files
  * @param complete false while it is being created or removed, and if that failed
  * @param seed belongs to the guest on this volume, and exists wherever the volume has a replica
  * @param extraDisks the further volumes of its DRBD resource; the other components describe disk 0
@@ -32,6 +35,8 @@ import java.util.stream.Stream;
  * @param halfWritten the title of the job that has begun to overwrite the disks. Nothing may use
  *     them until such a job has finished.
  * @param restoredFrom the ID of the volume whose backup it was created from; it needs format 10
+ * @param files present if the disks are files. Such a volume has no resource, minor or port. It
+ *     needs format 10.
  */
 public record ManagedVolume(
     ResourceId name,
@@ -49,7 +54,8 @@ public record ManagedVolume(
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ResourceId> oldReplicaOf,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VolumeSnapshot> snapshots,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> halfWritten,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> restoredFrom) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> restoredFrom,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<VolumeFiles> files) {
 
   public ManagedVolume {
     replicas = List.copyOf(replicas);
@@ -86,7 +92,25 @@ public record ManagedVolume(
         Optional.empty(),
         List.of(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
+  }
+
+  /** An incomplete volume with one file. */
+  public static ManagedVolume ofFile(ResourceId name, String id, long bytes, VolumeFiles files) {
+    return new ManagedVolume(
+            name,
+            id,
+            bytes,
+            bytes,
+            0,
+            0,
+            List.of(),
+            Optional.empty(),
+            false,
+            VerifyState.NONE,
+            Optional.empty())
+        .with(files);
   }
 
   /**
@@ -145,9 +169,31 @@ public record ManagedVolume(
     return backingBytes - 36 * 1024 - Math.ceilDiv(backingBytes, 128L << 20) * 4096;
   }
 
+  /** The block device or the file of disk 0. */
   public String device() {
-    return "/dev/drbd" + minor;
+    return files.map(place -> place.path(this)).orElse("/dev/drbd" + minor);
   }
+
+  /** The size of disk 0 as its guest sees it. */
+  public long guestBytes() {
+    return hasFiles() || hasExactSize() ? bytes : deviceBytes(backingBytes);
+  }
+
+  public boolean hasFiles() {
+    return files.isPresent();
+  }
+
+  /** True if that is the place of files on this volume's file system. */
+  public boolean stores(VolumeFiles place) {
+    return fileSystem.isPresent() && mountResource().equals(place.mount());
+  }
+
+  /** The resource that must run on a node before it can use the disks. */
+  public ResourceId provider() {
+    return filesMount().orElse(name); }
+
+ /** The resource that mounts the file system of its files. */
+ public Optional<ResourceId> filesMount() { return files.map(VolumeFiles::mount); }
 
   /** True for a VM's UEFI variables. DRBD limits their device to {@link #bytes}. */
   public boolean hasExactSize() {
@@ -163,7 +209,9 @@ public record ManagedVolume(
   public Optional<ManagedVolume> diskAt(String path) {
     String link = "/dev/drbd/by-res/" + name;
     return numbers().stream()
-        .filter(number -> List.of(disk(number).device(), link, link + "/" + number).contains(path))
+        .filter(number ->
+            disk(number).device().equals(path)
+                || (!hasFiles() && List.of(link, link + "/" + number).contains(path)))
         .findFirst()
         .map(this::disk);
   }
@@ -185,17 +233,18 @@ public record ManagedVolume(
     ExtraDisk disk =
         extraDisks.stream().filter(one -> one.number() == number).findFirst().orElseThrow();
     return new ManagedVolume(
-        diskName(number),
-        disk.id(),
-        disk.bytes(),
-        disk.backingBytes(),
-        disk.minor(),
-        port,
-        disk.replicas(),
-        Optional.empty(),
-        complete,
-        VerifyState.NONE,
-        Optional.empty());
+            diskName(number),
+            disk.id(),
+            disk.bytes(),
+            disk.backingBytes(),
+            disk.minor(),
+            port,
+            disk.replicas(),
+            Optional.empty(),
+            complete,
+            VerifyState.NONE,
+            Optional.empty())
+        .changed(copy -> copy.files = files);
   }
 
   /**
@@ -231,7 +280,15 @@ public record ManagedVolume(
   }
 
   public List<NodeName> nodes() {
-    return replicas.stream().map(Backing::node).toList();
+    return List.copyOf(addresses().keySet());
+  }
+
+  /** The address of each node for replication and live migration, in the order of the replicas. */
+  public SequencedMap<NodeName, String> addresses() {
+    SequencedMap<NodeName, String> all = new LinkedHashMap<>();
+    files.ifPresent(place -> all.putAll(place.addresses()));
+    replicas.forEach(replica -> all.put(replica.node(), replica.address()));
+    return all;
   }
 
   public Optional<Backing> on(NodeName node) {
@@ -244,8 +301,8 @@ public record ManagedVolume(
 
   /** The value for the parameter {@code migration-hosts} that uses the replication link. */
   public String migrationHosts() {
-    return replicas.stream()
-        .map(replica -> replica.node() + "=" + replica.address())
+    return addresses().entrySet().stream()
+        .map(host -> host.getKey() + "=" + host.getValue())
         .collect(Collectors.joining(" "));
   }
 
@@ -261,6 +318,9 @@ public record ManagedVolume(
 
   /** Its cluster resources, in their start order. */
   public List<ResourceId> resources() {
+    if (hasFiles()) {
+      return List.of();
+    }
     return fileSystem.isPresent() ? List.of(name, mountResource()) : List.of(name);
   }
 
@@ -309,6 +369,10 @@ public record ManagedVolume(
 
   public ManagedVolume with(VerifyState state) {
     return changed(copy -> copy.verify = state);
+  }
+
+  public ManagedVolume with(VolumeFiles place) {
+    return changed(copy -> copy.files = Optional.of(place));
   }
 
   public ManagedVolume withSeed(Optional<CloudInitSeed> value) {
@@ -385,7 +449,8 @@ public record ManagedVolume(
         copy.oldReplicaOf,
         copy.snapshots,
         copy.halfWritten,
-        copy.restoredFrom);
+        copy.restoredFrom,
+        copy.files);
   }
 
   private final class VolumeCopy {
@@ -401,5 +466,6 @@ public record ManagedVolume(
     List<VolumeSnapshot> snapshots = snapshots();
     Optional<String> halfWritten = halfWritten();
     Optional<String> restoredFrom = restoredFrom();
+    Optional<VolumeFiles> files = files();
   }
 }

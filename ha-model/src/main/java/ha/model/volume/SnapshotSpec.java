@@ -39,6 +39,13 @@ public record SnapshotSpec(
         Optional.empty());
   }
 
+  /** The file or the logical volume from which {@code node} reads the snapshot of a disk. */
+  public String path(ManagedVolume disk, NodeName node) {
+    return disk.files()
+        .map(files -> files.directory() + "/" + VolumeFiles.snapshotPrefix(disk) + id)
+        .orElseGet(() -> of(disk.on(node).orElseThrow()).path());
+  }
+
   public SnapshotSpec on(List<NodeName> holders) {
     return new SnapshotSpec(id, name, volume, holders, vm);
   }

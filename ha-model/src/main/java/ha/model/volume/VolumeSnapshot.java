@@ -51,9 +51,9 @@ public record VolumeSnapshot(
     return spec.name().orElse("");
   }
 
-  /** The block device from which {@code node} reads a disk, up to {@link SnapshotDisk#bytes}. */
+  /** The device or file from which {@code node} reads a disk, up to {@link SnapshotDisk#bytes}. */
   public String device(ManagedVolume volume, SnapshotDisk disk, NodeName node) {
-    return spec.of(volume.disk(disk.number()).on(node).orElseThrow()).path();
+    return spec.path(volume.disk(disk.number()), node);
   }
 
   public VolumeSnapshot onlyDisks(List<Integer> numbers) {

@@ -293,7 +293,7 @@ public record SizeDiagnosis(
     }
     long replicated =
         managed.volumes().stream()
-            .filter(volume -> !volume.isSingle())
+            .filter(volume -> volume.replicas().size() > 1)
             .mapToLong(SizeDiagnosis::size)
             .sum();
     add(

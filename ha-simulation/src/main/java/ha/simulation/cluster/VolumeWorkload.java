@@ -155,6 +155,8 @@ public enum VolumeWorkload {
         new TreeMap<>(),
         Optional.of(kvm),
         Optional.empty(),
+        Optional.empty(),
+        new TreeMap<>(),
         Optional.empty());
   }
 }

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads the facts from the disks of both servers, the repository and the cluster state. */
 final class ClusterObserver {
@@ -51,7 +52,10 @@ final class ClusterObserver {
         record.vms().stream().filter(one -> one.volumeId().equals(volume.id())).findFirst();
     for (int number : volume.numbers()) {
       ManagedVolume disk = volume.disk(number);
-      DiskStamps content = read(volume.nodes(), node -> disk.on(node).orElseThrow().path());
+      DiskStamps content =
+          read(
+              volume.nodes(),
+              node -> disk.on(node).map(ManagedVolume.Backing::path).orElse(disk.device()));
       deviceOf(vm, number)
           .ifPresentOrElse(
               device ->
@@ -113,8 +117,10 @@ final class ClusterObserver {
         .forEach(vm -> facts.put("", FactKind.LEFTOVER, "VM " + vm, true));
     String directory = "/dev/" + CommandServer.GROUP + "/";
     for (CommandServer server : cluster.servers) {
-      server.host.list(directory).stream()
-          .map(name -> server.name + ":" + directory + name)
+      Stream.concat(
+              server.host.list(directory).stream().map(name -> directory + name),
+              cluster.images.paths().stream())
+          .map(path -> server.name + ":" + path)
           .filter(device -> !knownDevices.contains(device))
           .forEach(device -> facts.put("", FactKind.LEFTOVER, device, true));
     }

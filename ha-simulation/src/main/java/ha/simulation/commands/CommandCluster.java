@@ -17,6 +17,7 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.OperatorOverride;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
+import ha.storage.simulated.SimulatedFileSystem;
 import ha.storage.simulated.SimulatedHost;
 import ha.vm.simulated.SimulatedDomain;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ final class CommandCluster {
   static final NodeName ALICE = new NodeName("alice");
   static final NodeName BOB = new NodeName("bob");
   static final int KEPT_BACKUPS = 2;
+  static final ResourceId MOUNT = new ResourceId("images");
 
   /** The fence devices' user has the name of a VM. */
   private static final String YAML =
@@ -48,6 +50,11 @@ final class CommandCluster {
       fence-devices:
         alice-bmc: {agent: ipmi, address: 10.0.9.1, user: ha, password-file: secrets/bmc}
         bob-bmc: {agent: ipmi, address: 10.0.9.2, user: ha, password-file: secrets/bmc}
+      resources:
+        images:
+          agent: filesystem
+          with: {device: /dev/sdc, directory: /srv/images, type: ocfs2}
+          clone: {interleave: true}
       backup:
         repository: /mnt/nas
         differential-days: 30
@@ -63,6 +70,7 @@ final class CommandCluster {
 
   final List<CommandServer> servers;
   final CommandLeader leader;
+  final SimulatedFileSystem images = new SimulatedFileSystem("/srv/images", "ocfs2", 500L << 30);
 
   /** The volumes whose guests the cluster has shut down. */
   final Set<String> stoppedGuests = new TreeSet<>();
@@ -84,6 +92,7 @@ final class CommandCluster {
             new CommandServer(BOB, "10.0.1.2", second, first, repository, files));
     leader = new CommandLeader(YAML, servers, clock);
     for (CommandServer server : servers) {
+      server.host.mount(Optional.of(images));
       var _ =
           server.host.intercept((_, command) -> {
             // A step's other threads run at no fixed time.
@@ -212,7 +221,13 @@ final class CommandCluster {
     volumes.forEach(volume -> startVolume(volume, online));
     for (VmRecord vm : vms) {
       for (CommandServer server : online) {
-        if (server.isPrimary(vm.volume()) && !hasGuest(server, vm.volume())) {
+        boolean hasFiles = vm.spec().fileSystem().isPresent();
+        boolean isChosen =
+            hasFiles
+                ? server.equals(
+                    online.get(Math.floorMod(vm.volume().value().hashCode(), online.size())))
+                : server.isPrimary(vm.volume());
+        if (isChosen && online.stream().noneMatch(any -> hasGuest(any, vm.volume()))) {
           server.start(vm);
           guestVolumes.put(server.guests().getLast(), vm.volume());
           server.updateOpenFiles();
@@ -227,13 +242,14 @@ final class CommandCluster {
     return leader.definitions().resources().values().stream()
         .flatMap(top ->
             top.primitives().stream().map(part -> part.id()).filter(_ -> !isStopped(top.id())))
-        .filter(id -> leader.record().volume(id).filter(ManagedVolume::complete).isPresent())
+        .filter(id ->
+            leader.record().volume(id).filter(one -> one.complete() && !one.hasFiles()).isPresent())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private boolean mayRun(VmRecord vm, Set<ResourceId> volumes) {
     return leader.definitions().vms().containsKey(vm.name())
-        && volumes.contains(vm.volume())
+        && (volumes.contains(vm.volume()) || vm.spec().fileSystem().isPresent())
         && !isStopped(vm.name())
         && leader.record().volume(vm.volume()).orElseThrow().halfWritten().isEmpty();
   }

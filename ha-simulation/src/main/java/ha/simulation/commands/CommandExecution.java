@@ -145,7 +145,7 @@ final class CommandExecution {
         Optional.of(CommandServer.ISO).filter(_ -> blank),
         Optional.of(command.other()).filter(name -> !name.isEmpty()).map(ResourceId::new),
         Optional.of((long) DiskStamps.DISK_BYTES).filter(_ -> blank),
-        StorageTarget.DEFAULT,
+        kind == OwnerCommand.CommandKind.CREATE_ON_VOLUME ? StorageTarget.DEFAULT : target(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -155,15 +155,20 @@ final class CommandExecution {
         new TreeMap<>());
   }
 
+  private StorageTarget target() {
+    return StorageTarget.DEFAULT.on(
+        Optional.of(CommandCluster.MOUNT).filter(_ -> command.option()));
+  }
+
   /** The model does not know on which servers a snapshot is, so such a volume keeps its disks. */
   private void replaceDisk(NodeName node) throws Refusal {
     ManagedVolume volume =
         leader
             .record()
             .volume(command.vm())
-            .filter(one -> one.snapshots().isEmpty())
-            .orElseThrow(
-                () -> Refusal.invalid("the volume is missing, or has snapshots", "skip it"));
+            .filter(one -> one.snapshots().isEmpty() && !one.hasFiles())
+            .orElseThrow(() ->
+                Refusal.invalid("the volume is missing, or has snapshots or files", "skip it"));
     cluster.failDisk(node, volume);
     try {
       runJob(new VolumeRequest.ReplaceDisk(volume.name(), node, StorageTarget.DEFAULT));
@@ -226,7 +231,7 @@ final class CommandExecution {
             target,
             stored.id(),
             manifest,
-            StorageTarget.DEFAULT,
+            target(),
             new TreeMap<>(),
             Optional.empty(),
             Optional.empty(),

@@ -130,6 +130,7 @@ final class CommandLeader implements ClusterApi {
     reports = new TreeMap<>();
     for (CommandServer server : servers) {
       List<OperationRecord> history = new ArrayList<>();
+      history.add(done(CommandCluster.MOUNT, "start"));
       server.guests().forEach(guest -> history.add(done(new ResourceId(guest.name), "start")));
       server.volumes.forEach(
           volume -> history.add(done(volume, server.isPrimary(volume) ? "promote" : "demote")));

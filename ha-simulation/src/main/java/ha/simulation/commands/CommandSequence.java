@@ -157,7 +157,11 @@ public final class CommandSequence {
                     after,
                     cluster.leader.definitions(),
                     lineage.volumeOf(command.onSpare(), command.name()).orElse(""))
-                .result(backups);
+                .result(
+                    backups,
+                    backups.stream()
+                        .flatMap(id -> Stream.ofNullable(repository.manifests().get(id)))
+                        .noneMatch(backup -> backup.volume().orElseThrow().hasFiles()));
     requireSame(expected, done ? expected : before, after);
     if (refusal.isEmpty() && command.kind() != CommandKind.STOP) {
       new PreviewOracle(before, after, volumeNames)

@@ -2,6 +2,7 @@ package ha.simulation.commands;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import ha.agents.AttributeSink;
 import ha.agents.command.MonoClock;
 import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InventoryQuery;
@@ -18,6 +19,7 @@ import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.ledger.ClusterRecord;
 import ha.model.vm.VmRecord;
+import ha.model.volume.VolumeFiles;
 import ha.model.xml.XmlTree;
 import ha.storage.host.StorageTools;
 import ha.storage.host.WaitClock;
@@ -29,6 +31,7 @@ import ha.vm.image.ImageFiles;
 import ha.vm.simulated.SimulatedDomain;
 import ha.vm.simulated.SimulatedImages;
 import ha.vm.simulated.SimulatedLibvirt;
+import ha.vm.snapshot.FileSystemWatch;
 import ha.vm.snapshot.SnapshotKeeper;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -159,6 +162,14 @@ final class CommandServer {
         unchecked(() ->
             new SnapshotKeeper(host, name, MonoClock.SYSTEM)
                 .check(() -> Optional.of(record), lost));
+    FileSystemWatch files = new FileSystemWatch(host, name, AttributeSink.NONE, lost);
+    for (VolumeFiles place : FileSystemWatch.places(record)) {
+      var _ =
+          unchecked(() -> {
+            files.checkSnapshots(place, () -> Optional.of(record));
+            return true;
+          });
+    }
   }
 
   /** Runs a command of the DRBD agent. */
@@ -194,7 +205,10 @@ final class CommandServer {
           SortedMap<String, String> disks = new TreeMap<>();
           for (XmlTree disk : XmlTree.parse(xml).all("devices/disk")) {
             disk.text("serial")
-                .ifPresent(serial -> disks.put(serial, disk.attribute("source", "dev")));
+                .ifPresent(serial ->
+                    disks.put(
+                        serial,
+                        disk.attribute("source", "dev") + disk.attribute("source", "file")));
           }
           return disks;
         });

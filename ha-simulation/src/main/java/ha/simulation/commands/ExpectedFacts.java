@@ -41,8 +41,11 @@ final class ExpectedFacts {
     this.volume = volume;
   }
 
-  /** {@code backups} are those that the command restores or deletes. */
-  Facts result(List<String> backups) {
+  /**
+   * @param backups those that the command restores or deletes
+   * @param fromDevices whether they are backups of DRBD devices
+   */
+  Facts result(List<String> backups, boolean fromDevices) {
     String other = command.other();
     switch (command.kind()) {
       case CREATE -> create(command.name(), Map.of("root", BLANK));
@@ -74,7 +77,7 @@ final class ExpectedFacts {
               fresh(facts -> facts.items("", FactKind.BACKUP)),
               before.disks(volume));
       case PRUNE, REMOVE_BACKUP -> backups.forEach(id -> next.remove("", FactKind.BACKUP, id));
-      case RESTORE -> create(other, before.saved("", FactKind.BACKUP, backups.getFirst()));
+      case RESTORE -> restore(before.saved("", FactKind.BACKUP, backups.getFirst()), fromDevices);
       case RESTORE_IN_PLACE ->
           overwrite(
               before.volumeOf(other).orElseThrow(),
@@ -106,6 +109,15 @@ final class ExpectedFacts {
       next.remove("", FactKind.LISTED, name);
       next.put(target, FactKind.EXCLUDED, "", true);
     }
+  }
+
+  /** A file gets all that the guest saw of a device, which here is almost one more LVM extent. */
+  private void restore(Map<String, SavedDisk> saved, boolean fromDevices) {
+    long more = command.option() && fromDevices ? 4 << 20 : 0;
+    Map<String, SavedDisk> disks = new TreeMap<>(saved);
+    disks.replaceAll(
+        (_, disk) -> new SavedDisk(disk.attached(), disk.bytes() + more, disk.content()));
+    create(command.other(), disks);
   }
 
   private void copy() {

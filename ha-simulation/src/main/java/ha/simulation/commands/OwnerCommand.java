@@ -26,8 +26,8 @@ public record OwnerCommand(
 
   /** The templates take {@code name} and {@code other}. */
   public enum CommandKind {
-    CREATE("vm create %s --iso " + CommandServer.ISO + " --disk 4M", ""),
-    IMPORT("vm create %s --image " + CommandServer.IMAGE + " --no-cloud-init", ""),
+    CREATE("vm create %s --iso " + CommandServer.ISO + " --disk 4M", AS_FILES),
+    IMPORT("vm create %s --image " + CommandServer.IMAGE + " --no-cloud-init", AS_FILES),
     CREATE_ON_VOLUME("vm create %s --volume %s", ""),
     CLONE("vm clone %s %s --start", " --snapshot " + SNAPSHOTS.getFirst()),
     RENAME("vm rename %s %s", ""),
@@ -45,7 +45,7 @@ public record OwnerCommand(
     BACK_UP("vm backup run %s", ""),
     PRUNE("vm backup prune", ""),
     REMOVE_BACKUP("vm backup remove", ""),
-    RESTORE("vm restore %s --as %s --start", ""),
+    RESTORE("vm restore %s --as %s --start", AS_FILES),
     RESTORE_IN_PLACE("vm restore %s --in-place --as %s", " --keep-settings"),
     TEST_RESTORE("vm backup test %s --no-boot", ""),
     CREATE_TOKEN("token create %2$s --vm %1$s", ""),
@@ -67,6 +67,8 @@ public record OwnerCommand(
    * @param after the number of programs and steps that run first
    */
   public record PowerLoss(NodeName server, int after) {}
+
+  private static final String AS_FILES = " --file-system images";
 
   static final List<String> SNAPSHOTS = List.of("monday", "friday");
 

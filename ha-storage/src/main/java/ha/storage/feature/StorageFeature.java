@@ -1,6 +1,7 @@
 package ha.storage.feature;
 
 import ha.jobs.JobTypes;
+import ha.storage.plan.FileSpace;
 import ha.storage.plan.VolumeJobs;
 import ha.storage.plan.VolumeRequests;
 import java.util.List;
@@ -9,7 +10,9 @@ import java.util.List;
 public final class StorageFeature {
   /** The job types for volumes. */
   public static final JobTypes JOBS =
-      new JobTypes(List.of(VolumeJobs.TYPES), List.of(VolumeRequests::warnOfSingleReplica));
+      new JobTypes(
+          List.of(VolumeJobs.TYPES),
+          List.of(VolumeRequests::warnOfSingleReplica, FileSpace::protect));
 
   private StorageFeature() {}
 }

@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
@@ -23,7 +22,8 @@ public record DiskOverwrite(StorageHost host, ManagedVolume volume) {
 
   /**
    * Writes the first {@code bytes} of {@code source} to the start of a disk, and makes them
-   * durable. This node must be the Primary. A shorter source is an error.
+   * durable. This node must be the Primary, or have mounted the files. A shorter source is an
+   * error.
    *
    * @param progress gets the number of bytes that have been compared
    * @return the number of bytes that differed
@@ -70,19 +70,30 @@ public record DiskOverwrite(StorageHost host, ManagedVolume volume) {
     return written;
   }
 
-  private void requireWritable(int disk, long bytes) throws IOException, InterruptedException {
-    String device = volume.disk(disk).device();
-    DrbdDevice drbd = new DrbdDevice(new StorageTools(host), volume).only(disk);
+  private void requireWritable(int number, long bytes) throws IOException, InterruptedException {
+    ManagedVolume disk = volume.disk(number);
+    StorageTools tools = new StorageTools(host);
+    if (writableBytes(tools, number) < bytes) {
+      throw new IOException(disk.device() + " is smaller than the " + bytes + " bytes to write");
+    }
+    StorageTools.await(
+        Duration.ofSeconds(15),
+        disk.device() + " is still open or mounted, so it was not overwritten",
+        () -> DiskAccess.isClosed(tools, disk));
+  }
+
+  /** Waits until this node can write to the disk. */
+  private long writableBytes(StorageTools tools, int number)
+      throws IOException, InterruptedException {
+    if (volume.hasFiles()) {
+      MountedFiles.of(tools, volume).await();
+      return tools.size(volume.disk(number).device());
+    }
+    DrbdDevice drbd = new DrbdDevice(tools, volume).only(number);
     StorageTools.await(
         MAX_WAIT,
         "this node is not the Primary of " + volume.name(),
         () -> drbd.is(DrbdStatistics::isPrimary));
-    if (!drbd.is(state -> state.sizeKib() * 1024 >= bytes)) {
-      throw new IOException(device + " is smaller than the " + bytes + " bytes to write");
-    }
-    StorageTools.await(
-        Duration.ofSeconds(15),
-        device + " is still open or mounted, so it was not overwritten",
-        () -> new OpenDevices(host).among(List.of(volume.disk(disk).minor())).isEmpty());
+    return 1024 * drbd.statistics().map(DrbdStatistics::sizeKib).orElse(0L);
   }
 }

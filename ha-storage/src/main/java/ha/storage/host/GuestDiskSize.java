@@ -19,8 +19,7 @@ public record GuestDiskSize(StorageTools tools) {
     for (String uuid : tools.query(VIRSH.activeUuids())) {
       for (String path : tools.query(VIRSH.xml(uuid).map(GuestDiskSize::plainDisks))) {
         if (volume.isAt(path)) {
-          String bytes = tools.query("blockdev", "--getsize64", path).strip();
-          tools.run(VIRSH.resizeDisk(uuid, path, Long.parseLong(bytes)));
+          tools.run(VIRSH.resizeDisk(uuid, path, tools.size(path)));
         }
       }
     }
@@ -33,7 +32,8 @@ public record GuestDiskSize(StorageTools tools) {
         .filter(disk ->
             Stream.of("encryption", "source/encryption", "source/slices")
                 .allMatch(path -> disk.first(path).isEmpty()))
-        .flatMap(disk -> disk.attributes("source", "dev").stream())
+        .flatMap(disk ->
+            Stream.of("dev", "file").flatMap(key -> disk.attributes("source", key).stream()))
         .toList();
   }
 }

@@ -106,7 +106,9 @@ public final class HostInspector {
             .among(found(DEVICE_NODE, String.join("\n", devices)).map(Integer::valueOf).toList()),
         vm,
         Optional.empty(),
-        Optional.of(true).filter(_ -> drbd9));
+        Optional.of(true).filter(_ -> drbd9),
+        MountedFiles.usages(tools),
+        Optional.empty());
   }
 
   /** {@code drbdadm dump all} fails if no resource is defined, depending on its version. */

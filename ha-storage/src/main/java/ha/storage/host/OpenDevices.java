@@ -65,7 +65,7 @@ public record OpenDevices(StorageHost host) {
   }
 
   /** A process that has an open file or its working directory there. */
-  private Optional<String> userOf(String directory) throws InterruptedException {
+  Optional<String> userOf(String directory) throws InterruptedException {
     String script =
         "find /proc/[0-9]*/fd /proc/[0-9]*/cwd -maxdepth 1 \\( -lname \"$1\" -o -lname \"$1/*\" \\)"
             + " -print -quit";

@@ -11,7 +11,6 @@ import ha.model.job.JobPlan;
 import ha.model.job.JobResult;
 import ha.model.job.JobStep;
 import ha.model.volume.ManagedVolume;
-import ha.storage.host.StorageTools.StorageTask;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -37,9 +36,6 @@ public final class ReplicaSteps {
           .on(JobAction.INITIALIZE, ReplicaSteps::initialize)
           .on(JobAction.INITIALIZE_SINGLE, ReplicaSteps::initialize)
           .on(JobAction.CREATE_FILE_SYSTEM, ReplicaSteps::createFileSystem)
-          .on(
-              JobAction.WRITE_SEED,
-              s -> new SeedFile(s.tools, s.volume.seed().orElseThrow()).write())
           .on(JobAction.RESIZE_GUEST_DISK, ReplicaSteps::resizeGuestDisk)
           .on(JobAction.DISCONNECT, s -> s.unusedDrbd().down())
           .on(JobAction.WRITE_CONFIGURATION, ReplicaSteps::writeConfiguration)
@@ -95,12 +91,6 @@ public final class ReplicaSteps {
     this.progress = run.progress();
   }
 
-  /** Writes to the device of a new disk. {@code check} fails if a replica has missed a write. */
-  @FunctionalInterface
-  public interface DiskFiller {
-    public void fill(StorageTask check) throws IOException, InterruptedException;
-  }
-
   private DrbdDevice unusedDrbd() throws IOException, InterruptedException {
     lvm.requireUnused(volume, replica);
     return drbd;
@@ -145,7 +135,7 @@ public final class ReplicaSteps {
    * Promotes the unused volume while {@code filler} writes to it. {@code during} ends an error
    * message.
    */
-  public void fill(String during, DiskFiller filler) throws IOException, InterruptedException {
+  void fill(String during, DiskAccess.DiskFiller filler) throws IOException, InterruptedException {
     initialize();
     drbd.changeRole(DrbdAction.PRIMARY);
     filler.fill(() -> requireInSync(during));

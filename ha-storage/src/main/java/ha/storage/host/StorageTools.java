@@ -67,6 +67,15 @@ public record StorageTools(StorageHost host) {
     }
   }
 
+  /** The size of a block device or a file. */
+  public long size(String path) throws IOException, InterruptedException {
+    return Long.parseLong(
+        (path.startsWith("/dev/")
+                ? query("blockdev", "--getsize64", path)
+                : query("stat", "-c", "%s", path))
+            .strip());
+  }
+
   public void zero(String device, long offset, long bytes)
       throws IOException, InterruptedException {
     run("blkdiscard", "--force", "--zeroout", "--offset=" + offset, "--length=" + bytes, device);

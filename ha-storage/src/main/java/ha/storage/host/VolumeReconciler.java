@@ -110,7 +110,7 @@ public final class VolumeReconciler {
     for (ManagedVolume volume : desired.record().volumes()) {
       try {
         followLink(volume, links);
-        if (mayChange(volume)) {
+        if (!volume.hasFiles() && mayChange(volume)) {
           update(volume, desired);
           if (warnings.containsKey(volume.id())
               && host.read(DrbdConfigFile.path(volume)).orElse("").isBlank()) {
@@ -118,6 +118,7 @@ public final class VolumeReconciler {
           }
           restoreFiles(volume, links);
         }
+        restoreSeed(volume, desired.record());
       } catch (IOException | IllegalArgumentException e) {
         problems.add(volume.name() + ": " + e.getMessage());
       }
@@ -135,7 +136,11 @@ public final class VolumeReconciler {
     for (VmRecord vm : state.record().vms()) {
       if (state.inMaintenance(self)
           || !state.definitions().orElseThrow().vms().containsKey(vm.name())
-          || state.record().volume(vm.volume()).flatMap(volume -> volume.on(self)).isEmpty()) {
+          || state
+              .record()
+              .volume(vm.volume())
+              .filter(volume -> volume.nodes().contains(self))
+              .isEmpty()) {
         continue;
       }
       for (VlanNetwork vlan : vm.spec().vlans()) {
@@ -192,9 +197,16 @@ public final class VolumeReconciler {
       VolumeResources.ocfs2Stack(links.definitions())
           .ifPresent(stack -> restored(stack.id(), "configuration"));
     }
-    if (volume.seed().isPresent() && !new SeedFile(tools, volume.seed().get()).isCurrent()) {
+  }
+
+  private void restoreSeed(ManagedVolume volume, ClusterRecord record)
+      throws IOException, InterruptedException {
+    StorageTools tools = new StorageTools(host);
+    if (volume.seed().isPresent()
+        && isIdle(volume)
+        && !new SeedFile(tools, volume.seed().get()).isCurrent()) {
       new SeedFile(tools, volume.seed().get()).write();
-      links.record().vms().stream()
+      record.vms().stream()
           .filter(vm -> vm.volumeId().equals(volume.id()))
           .forEach(vm -> restored(vm.name(), "cloud-init disk"));
     }
@@ -260,9 +272,9 @@ public final class VolumeReconciler {
     CoreSnapshot now = tasks.current().filter(VolumeReconciler::isNeeded).orElse(null);
     return now != null
         && volume.complete()
-        && volume.on(self).isPresent()
+        && volume.nodes().contains(self)
         && now.record().volumes().contains(volume)
-        && !now.isUnmanaged(volume.name(), self, withOverrides.apply(now))
+        && !now.isUnmanaged(volume.provider(), self, withOverrides.apply(now))
         && jobs(now.record(), volume)
             .flatMap(job -> job.step().stream())
             .allMatch(step -> step.action() == JobAction.WAIT_UNTIL_SYNCED);

@@ -9,6 +9,7 @@ import ha.model.message.Fix;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,47 @@ public interface ManagedVolumeProblems {
                   Problem.Severity.WARNING, Optional.of(volume.name()), Optional.empty(), found))
           .ifPresent(problems::add);
     }
+    record.volumes().stream()
+        .flatMap(volume -> volume.files().stream())
+        .flatMap(place -> FileSystemLow.of(record, place).stream())
+        .distinct()
+        .forEach(low ->
+            problems.add(
+                StatusProblem.of(
+                    Problem.Severity.WARNING, Optional.of(low.mount()), Optional.empty(), low)));
     return problems;
+  }
+
+  /** A file system with the disks of VMs is nearly full. */
+  record FileSystemLow(ResourceId mount, String directory, int freePercent) implements ProblemKind {
+    /** The node attribute with the percentage, which exists only while that is low. */
+    public static String attribute(ResourceId mount) {
+      return "#file-system-low/" + mount;
+    }
+
+    static Optional<FileSystemLow> of(ClusterRecord record, VolumeFiles place) {
+      return record.attributes().values().stream()
+          .map(values -> values.getOrDefault(attribute(place.mount()), ""))
+          .filter(value -> value.matches("\\d{1,2}"))
+          .map(Integer::valueOf)
+          .min(Integer::compare)
+          .map(percent -> new FileSystemLow(place.mount(), place.directory(), percent));
+    }
+
+    @Override
+    public String text() {
+      return "%s has only %d%% free space".formatted(directory, freePercent);
+    }
+
+    @Override
+    public String next() {
+      return "if it fills up, a VM with a snapshot or a running backup cannot write";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.advice("grow its volume, or remove snapshots and other files"));
+    }
   }
 
   record VolumeIncomplete(ResourceId volume) implements ProblemKind {

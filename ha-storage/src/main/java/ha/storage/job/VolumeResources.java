@@ -77,7 +77,7 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
 
   /** Gives a VM's volume its own entry in the section {@code resources}, unless it has one. */
   public YamlEdit listedIn(YamlEdit edit) throws YamlEdit.UnsafeEdit {
-    return ResourceEntry.find(edit, volume.name().value()).isPresent()
+    return volume.hasFiles() || ResourceEntry.find(edit, volume.name().value()).isPresent()
         ? edit
         : put(edit, volume.name(), drbd());
   }
@@ -116,7 +116,7 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
       throw new Refusal(
           VolumeError.VOLUME_IN_USE,
           "the volume '" + volume.name() + "' is still used by " + Phrases.all(users),
-          Fix.hactl("resource", "remove", users.getFirst()));
+          Fix.hactl(volume.hasFiles() ? "vm" : "resource", "remove", users.getFirst()));
     }
   }
 
@@ -177,7 +177,15 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
         users.addAll(named);
       }
     }
-    if (own.contains(volume.name())) {
+    context
+        .definitions()
+        .vms()
+        .forEach((vm, spec) -> {
+          if (volume.hasFiles() && spec.volume(vm).equals(volume.name())) {
+            users.add(vm);
+          }
+        });
+    if (volume.hasFiles() || own.contains(volume.name())) {
       context.definitions().primitives().stream()
           .filter(other ->
               namesAPath(other)

@@ -5,8 +5,11 @@ import ha.api.VolumeError;
 import ha.jobs.JobContext;
 import ha.model.Formats;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
+import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
+import ha.model.job.JobStep;
 import ha.model.message.Fix;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
@@ -44,7 +47,7 @@ public record KnownVolumes(Preflight preflight) {
 
   /** As {@link #idle}, for a job that needs two replicas. */
   public ManagedVolume replicated(ResourceId name) throws Refusal {
-    ManagedVolume volume = idle(name);
+    ManagedVolume volume = withReplicas(idle(name));
     if (volume.isSingle()) {
       throw Preflight.notReady(
           "the volume '" + name + "' has only one replica", Fix.hactl("volume", "replicate", name));
@@ -59,14 +62,49 @@ public record KnownVolumes(Preflight preflight) {
   }
 
   /** The data on a node that is off is recorded as an old replica, and is deleted later. */
-  public JobPlan removal(ManagedVolume volume) {
+  public JobPlan removal(ManagedVolume volume) throws Refusal {
+    if (volume.hasFiles()) {
+      return VolumePlans.remove(
+          volume, new FileDisks(preflight, volume.files().orElseThrow()).removal(volume), false);
+    }
+    requireNoFilesOn(volume);
     List<NodeName> nodes = remainingNodes(volume);
     boolean leavesReplica =
         nodes.size() == 1
             && !volume.isSingle()
             && preflight.context().supports(Formats.SINGLE_FAILURES);
     return VolumePlans.remove(
-        leavesReplica ? volume.onlyOn(nodes.getFirst()) : volume, nodes, leavesReplica);
+        leavesReplica ? volume.onlyOn(nodes.getFirst()) : volume,
+        nodes.isEmpty() ? List.of() : List.of(new JobStep(JobAction.DELETE, volume.name(), nodes)),
+        leavesReplica);
+  }
+
+  /** Only a command that names a VM or its volume may destroy its disks (S14). */
+  public void requireNoFilesOn(ManagedVolume volume) throws Refusal {
+    List<ResourceId> stored =
+        preflight.context().record().volumes().stream()
+            .filter(other -> other.files().filter(volume::stores).isPresent())
+            .map(ManagedVolume::name)
+            .toList();
+    if (!stored.isEmpty()) {
+      throw new Refusal(
+          VolumeError.VOLUME_IN_USE,
+          "the volume '%s' stores the disks of VMs: %s"
+              .formatted(volume.name(), Phrases.few(stored, 5, ", ")),
+          Fix.advice(
+              "restore or remove each of these VMs instead; hactl volume list shows their disks"));
+    }
+  }
+
+  /** Refuses a command that works on replicas. */
+  static ManagedVolume withReplicas(ManagedVolume volume) throws Refusal {
+    if (volume.hasFiles()) {
+      throw Refusal.invalid(
+          "'%s' consists of files, so it has no replicas of its own".formatted(volume.name()),
+          "use the command on the volume that is mounted on "
+              + volume.files().orElseThrow().directory());
+    }
+    return volume;
   }
 
   public void requireNoJob(ManagedVolume volume) throws Refusal {

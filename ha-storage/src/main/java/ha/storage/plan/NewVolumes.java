@@ -52,6 +52,10 @@ public final class NewVolumes {
   public NewVolumes(Preflight preflight, StorageTarget target) throws Refusal {
     this.context = preflight.context();
     this.preflight = preflight;
+    if (target.fileSystem().isPresent()) {
+      throw Refusal.invalid(
+          "only the disks of a VM in the section 'vms' can be files", "omit --file-system");
+    }
     this.link = target.link();
     for (NodeName node : preflight.pair(target)) {
       HostInventory host = preflight.storageHost(node, Optional.empty());
@@ -123,13 +127,23 @@ public final class NewVolumes {
       Optional<VolumeFileSystem> fileSystem,
       Optional<Integer> wantedPort)
       throws Refusal {
-    requireName(name);
+    requireName(context, name);
+    requireNoOldReplica(name);
     requireSize(bytes, fileSystem);
     return newVolume(name, bytes, fileSystem, wantedPort);
   }
 
   /** The temporary volume that becomes a disk of {@code owner}. */
   ManagedVolume allocateDisk(ManagedVolume owner, int number, long bytes) throws Refusal {
+    return onLinkOf(
+        owner,
+        newVolume(
+            diskName(context, owner, number, bytes), bytes, Optional.empty(), Optional.empty()));
+  }
+
+  /** Checks a further disk, and returns the name of its temporary volume. */
+  static ResourceId diskName(JobContext context, ManagedVolume owner, int number, long bytes)
+      throws Refusal {
     ResourceId name = owner.diskName(number);
     if (context.record().volume(name).isPresent()) {
       throw Preflight.notReady(
@@ -139,7 +153,7 @@ public final class NewVolumes {
     if (bytes != FirmwareVolume.NVRAM_BYTES) {
       requireSize(bytes, Optional.empty());
     }
-    return onLinkOf(owner, newVolume(name, bytes, Optional.empty(), Optional.empty()));
+    return name;
   }
 
   private static ManagedVolume onLinkOf(ManagedVolume owner, ManagedVolume fresh) {
@@ -185,7 +199,7 @@ public final class NewVolumes {
     return disk.withSize(bytes, backingBytes);
   }
 
-  public long backingBytes(long usable) {
+  long backingBytes(long usable) {
     return SpaceAllocator.backingBytes(
         usable,
         spaces.values().stream().mapToLong(SpaceAllocator::extentBytes).max().orElseThrow());
@@ -219,19 +233,10 @@ public final class NewVolumes {
             .filter(n -> !minors.contains(n) && !former.contains("/dev/drbd" + n))
             .findFirst()
             .orElseThrow();
-    String id =
-        Sha256.hex(
-            context.definitions().cluster().name()
-                + " "
-                + name
-                + " "
-                + context.at()
-                + " "
-                + context.record().position());
     ManagedVolume volume =
         new ManagedVolume(
             name,
-            id.substring(0, 16),
+            newId(context, name),
             bytes,
             backingBytes,
             minor,
@@ -245,7 +250,19 @@ public final class NewVolumes {
     return volume;
   }
 
-  private void requireName(ResourceId name) throws Refusal {
+  public static String newId(JobContext context, ResourceId name) {
+    return Sha256.hex(
+            context.definitions().cluster().name()
+                + " "
+                + name
+                + " "
+                + context.at()
+                + " "
+                + context.record().position())
+        .substring(0, 16);
+  }
+
+  static void requireName(JobContext context, ResourceId name) throws Refusal {
     if (!NAME.matcher(name.value()).matches()) {
       throw Refusal.invalid(
           "'" + name + "' is not a valid volume name, or is reserved by LVM or DRBD",
@@ -259,6 +276,9 @@ public final class NewVolumes {
     if (context.record().volume(name).isPresent()) {
       throw exists("the volume '" + name + "' already exists");
     }
+  }
+
+  private void requireNoOldReplica(ResourceId name) throws Refusal {
     for (NodeName node : spaces.keySet()) {
       List<ManagedVolume> old = new KnownVolumes(preflight).oldReplicas(name, node);
       if (!old.isEmpty()) {

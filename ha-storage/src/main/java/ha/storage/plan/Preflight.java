@@ -57,9 +57,16 @@ public record Preflight(JobContext context, JobSubmission submission) {
 
   /** The two nodes of a new volume, or the only available one. */
   public List<NodeName> pair(StorageTarget target) throws Refusal {
+    return available(wholePair(target));
+  }
+
+  List<NodeName> wholePair(StorageTarget target) throws Refusal {
     List<NodeName> all = context.definitions().servers();
     List<NodeName> pair =
-        (target.nodes().isEmpty() ? all : target.nodes()).stream().distinct().sorted().toList();
+        (target.nodes().isEmpty()
+                ? new FileSystems(this).nodes(target).orElse(all)
+                : target.nodes())
+            .stream().distinct().sorted().toList();
     for (NodeName node : pair) {
       if (!all.contains(node)) {
         throw Refusal.invalid(
@@ -75,7 +82,7 @@ public record Preflight(JobContext context, JobSubmission submission) {
           all.size() < 2 ? "add a second node with hactl join" : "add --nodes NODE,NODE");
     }
     requireDisksOn(target, pair);
-    return available(pair);
+    return pair;
   }
 
   static void requireDisksOn(StorageTarget target, List<NodeName> nodes) throws Refusal {

@@ -30,6 +30,7 @@ import ha.model.job.JobState;
 import ha.model.ledger.LedgerEntry;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
+import ha.storage.host.FileSteps;
 import ha.storage.host.FioBenchmark;
 import ha.storage.host.ReplicaSteps;
 import ha.storage.host.ReplicationLinks;
@@ -102,7 +103,8 @@ public final class VolumeJobs {
 
   /** Gives a job type the lock and the steps of volumes. */
   public static <R extends VolumeRequest> JobType<R> onVolumes(JobType<R> type) {
-    return type.changes(LOCK).handledBy(VolumeLeaderSteps.HANDLERS, ReplicaSteps.HANDLERS);
+    return type.changes(LOCK)
+        .handledBy(VolumeLeaderSteps.HANDLERS, ReplicaSteps.HANDLERS, FileSteps.HANDLERS);
   }
 
   private static <R extends VolumeRequest> JobType<R> job(
@@ -170,6 +172,13 @@ public final class VolumeJobs {
         .flatMap(replica -> links.newAddress(volume, replica))
         .equals(Optional.of(change.address()))) {
       draft.record(volume.withReplicasOn(change.node(), old -> old.withAddress(change.address())));
+      for (ManagedVolume stored : draft.context().record().volumes()) {
+        stored
+            .files()
+            .filter(volume::stores)
+            .ifPresent(files ->
+                draft.record(stored.with(files.withAddress(change.node(), change.address()))));
+      }
     }
   }
 }

@@ -6,12 +6,10 @@ import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobStep;
-import ha.model.vm.DiskImage;
 import ha.model.volume.ManagedVolume;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The steps of each kind of job. docs/guides/operations/jobs.md explains why a crash at any step is
@@ -25,7 +23,7 @@ public final class VolumePlans {
   public final List<JobStep> rollback = new ArrayList<>();
   int pointOfNoReturn;
 
-  private VolumePlans() {}
+  VolumePlans() {}
 
   /** {@code content} are the steps that write to the new volume before the cluster uses it. */
   public static JobPlan create(ManagedVolume volume, boolean configureOcfs2, JobStep... content) {
@@ -63,14 +61,7 @@ public final class VolumePlans {
   static VolumePlans newDisk(ManagedVolume disk, DiskChanges.NewDisk content) {
     VolumePlans plan = new VolumePlans();
     plan.fill(disk);
-    content
-        .firmwareWriter()
-        .ifPresent(node -> plan.add(JobAction.CREATE_FIRMWARE, disk, List.of(node)));
-    Optional<DiskImage> image = content.image();
-    image.ifPresent(file ->
-        plan.steps.add(
-            new JobStep(
-                JobAction.COPY_IMAGE, disk.name(), List.of(file.node()), Optional.empty(), image)));
+    plan.steps.addAll(content.filling(disk));
     plan.add(JobAction.UNCONFIGURE, disk, disk.nodes());
     plan.rollback.addAll(discard(disk));
     plan.pointOfNoReturn = plan.steps.size();
@@ -203,8 +194,8 @@ public final class VolumePlans {
     return plan.builder(volume).replacing(old).plan(JobKind.REPLACE_DISK, List.of(volume));
   }
 
-  /** {@code nodes} are those of the volume's nodes that are still in the cluster. */
-  static JobPlan remove(ManagedVolume volume, List<NodeName> nodes, boolean leavesReplica) {
+  /** {@code deletion} are the steps that delete the data. */
+  static JobPlan remove(ManagedVolume volume, List<JobStep> deletion, boolean leavesReplica) {
     VolumePlans plan = new VolumePlans();
     if (!volume.isOldReplica()) {
       plan.steps.addAll(withdraw(volume));
@@ -212,7 +203,7 @@ public final class VolumePlans {
     }
     plan.pointOfNoReturn = plan.steps.size();
     plan.addIf(leavesReplica, JobAction.DROP_REPLICA, volume, LEADER);
-    plan.addIf(!nodes.isEmpty(), JobAction.DELETE, volume, nodes);
+    plan.steps.addAll(deletion);
     plan.add(JobAction.FORGET, volume, LEADER);
     return plan.of(JobKind.REMOVE, volume);
   }

@@ -38,6 +38,9 @@ public record VolumeReplication(
           "use --node " + Phrases.any(servers));
     }
     ManagedVolume volume = new KnownVolumes(preflight).idle(request.name());
+    if (volume.hasFiles()) {
+      return Optional.empty(); // The volume of their file system has the replicas.
+    }
     List<NodeName> holders = volume.nodes().stream().filter(servers::contains).toList();
     if (holders.size() == 1) {
       return Optional.of(addReplica(volume, holders.getFirst()));

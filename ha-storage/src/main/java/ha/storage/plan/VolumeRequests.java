@@ -8,6 +8,7 @@ import ha.api.job.VolumeRequest.GrowVolume;
 import ha.api.job.VolumeRequest.RemoveVolume;
 import ha.api.job.VolumeRequest.ReplaceDisk;
 import ha.api.job.VolumeRequest.ScheduleVerify;
+import ha.api.job.VolumeRequest.StorageTarget;
 import ha.api.job.VolumeRequest.VerifyVolume;
 import ha.jobs.JobContext;
 import ha.jobs.JobDraft;
@@ -79,7 +80,7 @@ public record VolumeRequests(
 
   JobPlan verify(VerifyVolume verify) throws Refusal {
     ManagedVolume volume = known.replicated(verify.name());
-    new DiskChanges(preflight).requireInSync(volume);
+    new ReplicatedDisks(preflight, StorageTarget.DEFAULT).requireInSync(volume);
     VerifyState state = volume.verify();
     draft.record(
         volume.with(
@@ -88,7 +89,7 @@ public record VolumeRequests(
   }
 
   void schedule(ScheduleVerify schedule) throws Refusal {
-    ManagedVolume volume = known.existing(schedule.name());
+    ManagedVolume volume = KnownVolumes.withReplicas(known.existing(schedule.name()));
     if (schedule
         .schedule()
         .filter(wanted -> wanted.every().compareTo(MIN_VERIFY_INTERVAL) < 0)
@@ -109,7 +110,7 @@ public record VolumeRequests(
           "the volume '" + name + "' has no replica on " + repair.keep().get(),
           "use --keep " + Phrases.any(volume.nodes()));
     }
-    new DiskChanges(preflight).requireInSync(volume);
+    new ReplicatedDisks(preflight, StorageTarget.DEFAULT).requireInSync(volume);
     List<ManagedVolume.Backing> primaries =
         volume.replicas().stream()
             .filter(replica -> context.isPromoted(name, replica.node()))
@@ -147,6 +148,11 @@ public record VolumeRequests(
     }
     for (NodeName node : nodes) {
       preflight.requireClosed(volume, node);
+    }
+    if (volume.hasFiles() && !context.defines(volume.provider())) {
+      draft.warnings.add(
+          "The cluster no longer mounts %s, so it cannot delete the files."
+              .formatted(volume.files().orElseThrow().directory()));
     }
     return known.removal(volume);
   }

@@ -54,6 +54,7 @@ public final class SimulatedHost implements StorageHost {
   private final List<Interceptor> interceptors = new CopyOnWriteArrayList<>();
   private final List<ToolCall> commands = new ArrayList<>();
   private final List<UsedPath> usedPaths = new ArrayList<>();
+  private volatile Optional<SimulatedFileSystem> mounted = Optional.empty();
 
   public SimulatedHost() {
     install(files, "test", "mkdir", "rm", "mv", "xorrisofs");
@@ -62,8 +63,19 @@ public final class SimulatedHost implements StorageHost {
     install(drbd, "drbdsetup");
     install(shell, "sh");
     install(this::useBlockDevice, "blkdiscard", "blockdev");
+    install(
+        _ -> {
+          throw new ToolFailure(1, "df: no file systems processed");
+        },
+        "df");
     // The host has no write caches, permissions, udev or timers.
     install(_ -> "", "sync", "chmod", "udevadm", "systemd-run");
+  }
+
+  /** Replaces the mounted file system; empty unmounts it. */
+  public synchronized void mount(Optional<SimulatedFileSystem> fileSystem) {
+    mounted = fileSystem;
+    files.contents.put("/proc/mounts", fileSystem.map(SimulatedFileSystem::mountEntry).orElse(""));
   }
 
   public synchronized void install(SimulatedTool tool, String... programs) {
@@ -157,6 +169,9 @@ public final class SimulatedHost implements StorageHost {
   }
 
   private String dispatch(ToolCall call) throws ToolFailure {
+    if (mounted.filter(shared -> shared.handles(call)).isPresent()) {
+      return mounted.get().run(call);
+    }
     return Optional.ofNullable(tools.get(call.program())).orElseThrow(call::unknown).run(call);
   }
 
@@ -180,7 +195,9 @@ public final class SimulatedHost implements StorageHost {
     usedPaths.add(new UsedPath(writable ? PathUse.OPEN_WRITABLE : PathUse.OPEN_READ_ONLY, device));
     return new OpenDisk(
         this,
-        device.startsWith("/dev/drbd") ? drbd.open(device, writable) : lvm.open(device),
+        mounted.filter(shared -> shared.has(device)).isPresent()
+            ? mounted.get().open(device)
+            : device.startsWith("/dev/drbd") ? drbd.open(device, writable) : lvm.open(device),
         writable);
   }
 
@@ -207,6 +224,7 @@ public final class SimulatedHost implements StorageHost {
         Stream.of(
                 files.contents.keySet().stream(),
                 lvm.devices(),
+                mounted.stream().flatMap(shared -> shared.paths().stream()),
                 drbd.minors().map(SimulatedDrbd.Minor::path))
             .flatMap(paths -> paths)
             .toList();

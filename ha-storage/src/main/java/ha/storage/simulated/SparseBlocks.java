@@ -20,6 +20,7 @@ public final class SparseBlocks implements SimulatedBlockDevice {
   private final Map<Long, byte[]> chunks = new ConcurrentHashMap<>();
 
   private volatile long bytes;
+  private long writes;
 
   SparseBlocks(long bytes) {
     this.bytes = bytes;
@@ -43,6 +44,7 @@ public final class SparseBlocks implements SimulatedBlockDevice {
 
   @Override
   public synchronized void write(long position, byte[] data) {
+    writes++;
     for (ByteBuffer rest = ByteBuffer.wrap(data); rest.hasRemaining(); ) {
       long at = position + rest.position();
       int offset = (int) (at % CHUNK);
@@ -58,6 +60,11 @@ public final class SparseBlocks implements SimulatedBlockDevice {
       rest.get(changed, offset, length);
       chunks.put(at / CHUNK, changed);
     }
+  }
+
+  /** Stands for the modification time. */
+  synchronized long writes() {
+    return writes;
   }
 
   void growTo(long size) {

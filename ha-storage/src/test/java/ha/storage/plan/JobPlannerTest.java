@@ -424,6 +424,8 @@ final class JobPlannerTest {
         openDevices,
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
+        new TreeMap<>(),
         Optional.empty());
   }
 }

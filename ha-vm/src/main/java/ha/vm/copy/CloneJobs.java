@@ -28,13 +28,13 @@ import ha.model.vm.PlannedVm;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFiles;
 import ha.model.volume.VolumeSnapshot;
+import ha.storage.host.DiskAccess;
 import ha.storage.host.DiskStream;
-import ha.storage.host.ReplicaSteps;
 import ha.storage.host.StorageHost;
 import ha.storage.plan.DiskChanges;
 import ha.storage.plan.KnownVolumes;
-import ha.storage.plan.NewVolumes;
 import ha.storage.plan.Preflight;
 import ha.storage.plan.VolumeJobs;
 import ha.vm.InvalidVmException;
@@ -100,7 +100,7 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
     VmResource.requireFreeName(context, request.name());
     ResourceId volume = new VmNames(context).newVolume(request.name());
     for (String key : request.settings().keySet()) {
-      if (key.matches("volume|hypervisor|(disks|storage)\\..*")) {
+      if (key.matches("volume|hypervisor|file-system|(disks|storage)\\..*")) {
         throw Refusal.invalid(
             "'" + key + "' cannot be set for a clone",
             "omit it; you can change the disks afterward");
@@ -130,6 +130,7 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
         SnapshotRequests.existing(request.original(), volume, request.snapshot().get());
     NodeName node =
         draft.context().online(snapshot.spec().nodes()).stream()
+            .filter(one -> !volume.hasFiles() || draft.context().isWritable(volume, one))
             .findFirst()
             .orElseThrow(() ->
                 new Refusal(
@@ -150,8 +151,7 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
     VolumeRequest.StorageTarget target = beside(source.volume(), old);
     List<NodeName> nodes = preflight.pair(target);
     new VmHosts(preflight, nodes, Optional.of(old.hypervisor())).requireFreeName(name);
-    List<DiskChanges.NewDisk> sizes =
-        sizes(old, source.volume(), new NewVolumes(preflight, target));
+    List<DiskChanges.NewDisk> sizes = sizes(old, source.volume(), target);
     ManagedVolume blank = new DiskChanges(preflight).create(volumeName, target, sizes, one -> one);
     RestoredVm copy =
         new RestoredVm(
@@ -197,6 +197,15 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
   }
 
   private static VolumeRequest.StorageTarget beside(ManagedVolume volume, VmRecord old) {
+    if (volume.hasFiles()) {
+      // Only a cluster file system gets new VMs.
+      return new VolumeRequest.StorageTarget(
+          volume.nodes(),
+          Optional.empty(),
+          new TreeMap<>(),
+          Optional.empty(),
+          volume.files().filter(VolumeFiles::isOnAllNodes).map(VolumeFiles::mount));
+    }
     List<String> groups =
         volume.replicas().stream().map(ManagedVolume.Backing::volumeGroup).distinct().toList();
     String byNode =
@@ -210,8 +219,8 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
         old.spec().value("storage.link").map(Integer::valueOf));
   }
 
-  private static List<DiskChanges.NewDisk> sizes(
-      VmRecord vm, ManagedVolume volume, NewVolumes place) throws Refusal {
+  private List<DiskChanges.NewDisk> sizes(
+      VmRecord vm, ManagedVolume volume, VolumeRequest.StorageTarget target) throws Refusal {
     List<DiskChanges.NewDisk> sizes = new ArrayList<>();
     for (int number :
         vm.stored().stream()
@@ -221,11 +230,7 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
             .toList()) {
       ManagedVolume disk = volume.disk(number);
       sizes.add(
-          DiskCopies.sized(
-              place,
-              number,
-              disk.bytes(),
-              disk.hasExactSize() ? disk.bytes() : ManagedVolume.deviceBytes(disk.backingBytes())));
+          new DiskChanges(preflight).forCopy(target, number, disk.bytes(), disk.guestBytes()));
     }
     return sizes;
   }
@@ -281,20 +286,19 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
         clone
             .snapshot()
             .orElseThrow()
-            .of(plan.volumes().getLast().disk(disk.number()).on(run.self()).orElseThrow())
-            .path();
+            .path(plan.volumes().getLast().disk(disk.number()), run.self());
     StorageHost host = run.service(StorageHost.class);
-    new ReplicaSteps(run)
-        .fill(
-            "the disk was copied",
-            check -> {
-              try (InputStream content = new DiskStream(host, source, disk.bytes())) {
-                new NewDiskWriter(host, plan.volume(run.step()).device(), check)
-                    .write(
-                        content,
-                        disk.bytes(),
-                        done -> run.progress().accept((int) (100 * done / disk.bytes())));
-              }
-            });
+    DiskAccess.fill(
+        run,
+        "the disk was copied",
+        check -> {
+          try (InputStream content = new DiskStream(host, source, disk.bytes())) {
+            new NewDiskWriter(host, plan.volume(run.step()).device(), check)
+                .write(
+                    content,
+                    disk.bytes(),
+                    done -> run.progress().accept((int) (100 * done / disk.bytes())));
+          }
+        });
   }
 }

@@ -14,8 +14,8 @@ import java.util.concurrent.FutureTask;
 import java.util.function.LongConsumer;
 
 /**
- * Writes an image to a new DRBD device, and zeros after it. Every block is written, so the replicas
- * become equal without being zeroed first.
+ * Writes an image to a new disk, and zeros after it. Every block is written, so the replicas become
+ * equal without being zeroed first.
  *
  * @param check runs after each flush, and fails if a replica has missed the writes
  */
@@ -27,8 +27,7 @@ public record NewDiskWriter(StorageHost host, String device, StorageTask check) 
 
   public void write(InputStream image, long bytes, LongConsumer progress)
       throws IOException, InterruptedException {
-    long size =
-        Long.parseLong(new StorageTools(host).query("blockdev", "--getsize64", device).strip());
+    long size = new StorageTools(host).size(device);
     if (size < bytes) {
       throw new IOException("%s has %d bytes, but the image has %d".formatted(device, size, bytes));
     }

@@ -147,7 +147,7 @@ public record RehearsalJobs(JobDraft draft, JobContext context, Preflight prefli
     }
     new ClusterRedundancy(context).require();
     VmRecord model = model();
-    ManagedVolume modelVolume = context.record().volume(model.volume()).orElseThrow();
+    ManagedVolume modelVolume = replicated(model).orElseThrow();
     VmHosts hosts = new VmHosts(preflight, modelVolume.nodes(), Optional.of(model.hypervisor()));
     VmResource.requireFreeName(context, Rehearsals.VM);
     hosts.requireFreeName(Rehearsals.VM);
@@ -173,9 +173,7 @@ public record RehearsalJobs(JobDraft draft, JobContext context, Preflight prefli
                 && vm.hypervisor() != HypervisorType.XEN
                 && context.definitions().vms().containsKey(vm.name()))
         .filter(vm ->
-            context
-                .record()
-                .volume(vm.volume())
+            replicated(vm)
                 .filter(volume -> !volume.isSingle() && volume.nodes().containsAll(patched))
                 .isPresent())
         .min(
@@ -184,6 +182,19 @@ public record RehearsalJobs(JobDraft draft, JobContext context, Preflight prefli
                 .thenComparing(VmRecord::name))
         .orElseThrow(
             () -> LeaderStep.failure("the section 'vms' has no KVM guest with two replicas"));
+  }
+
+  /** The VM's own volume, or the one with the file system of its files. */
+  private Optional<ManagedVolume> replicated(VmRecord vm) {
+    return context
+        .record()
+        .volume(vm.volume())
+        .flatMap(own ->
+            own.files().isEmpty()
+                ? Optional.of(own)
+                : context.record().volumes().stream()
+                    .filter(one -> one.stores(own.files().get()))
+                    .findFirst());
   }
 
   private ResourceDefinition.Primitive resource(VmRecord vm) {

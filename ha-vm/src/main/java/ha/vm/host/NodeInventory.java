@@ -47,13 +47,17 @@ public record NodeInventory(StorageHost host, ImageFiles images) {
       return HostInventory.of(
           node, addresses, new ImageInspector(tools, node).facts(query.image().get(), images));
     }
-    return new HostInspector(host)
-        .inventory(
-            node,
-            addresses,
-            query,
-            query.vm().isPresent()
-                ? Optional.of(new VmHostInspector(tools, node, query.vm().get()).inspect())
-                : Optional.empty());
+    HostInventory found =
+        new HostInspector(host)
+            .inventory(
+                node,
+                addresses,
+                query,
+                query.vm().isPresent()
+                    ? Optional.of(new VmHostInspector(tools, node, query.vm().get()).inspect())
+                    : Optional.empty());
+    return query.xenGuest().isPresent()
+        ? found.with(new XenGuestInspector(tools, query.xenGuest().get()).inspect())
+        : found;
   }
 }

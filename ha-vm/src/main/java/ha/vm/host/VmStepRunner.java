@@ -14,13 +14,13 @@ import ha.model.vm.FirmwareVolume;
 import ha.model.vm.PlannedVm;
 import ha.model.vm.StartObstacle;
 import ha.model.vm.VlanNetwork;
+import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
+import ha.storage.host.DiskAccess;
 import ha.storage.host.DiskFile;
 import ha.storage.host.Lvm;
-import ha.storage.host.OpenDevices;
-import ha.storage.host.ReplicaSteps;
 import ha.storage.host.SeedFile;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
@@ -49,9 +49,7 @@ public record VmStepRunner(StorageTools tools, NodeStep run) {
               s -> new SeedFile(s.tools, s.target().seed().orElseThrow()).write())
           .reporting(JobAction.UPDATE_GUEST, VmStepRunner::updateGuest);
 
-  /**
-   * Why this node could not start the VM. The job may still have to create the seed and the VLANs.
-   */
+  /** Why this node could not start the VM. The job may still have to create its files and VLANs. */
   static Optional<String> obstacle(StorageHost host, VmRecord vm) throws InterruptedException {
     List<String> provided = new ArrayList<>();
     vm.attached(DeviceType.SEED).forEach(seed -> provided.add(seed.source()));
@@ -64,7 +62,9 @@ public record VmStepRunner(StorageTools tools, NodeStep run) {
       provided.add(StartObstacle.missingInterface("bridge", vlan.bridge()).subject());
     }
     return new StartCheck(host)
-        .obstacles(vm.hypervisor(), vm.name().value(), VmRenderer.render(vm)).stream()
+            .expecting(vm.stored().stream().map(VmDevice::source).toList())
+            .obstacles(vm.hypervisor(), vm.name().value(), VmRenderer.render(vm))
+            .stream()
             .filter(obstacle -> !provided.contains(obstacle.subject()))
             // The preflight checks report a missing boot loader, with the name of its package.
             .filter(obstacle -> !obstacle.subject().equals(XenRenderer.BOOT_LOADER))
@@ -101,11 +101,11 @@ public record VmStepRunner(StorageTools tools, NodeStep run) {
 
   /** The cluster could not stop an open device, and would fence its node. */
   private void requireClosed(ManagedVolume volume) throws IOException, InterruptedException {
-    List<Integer> minors = volume.disks().stream().map(ManagedVolume::minor).toList();
+
     StorageTools.await(
         Duration.ofSeconds(15),
         "the volume " + volume.name() + " is still open or mounted, so it was not deleted",
-        () -> new OpenDevices(tools.host()).among(minors).isEmpty());
+        () -> DiskAccess.isClosed(tools, volume));
   }
 
   /** The image is checked again, because it may have been replaced since the job was planned. */
@@ -124,12 +124,11 @@ public record VmStepRunner(StorageTools tools, NodeStep run) {
           "the image cannot be used any longer, because "
               + found.obstacle().orElse("it has become larger than the volume"));
     }
-    boolean blank = new Lvm(tools).takeBlankMark(volume, volume.on(run.self()).orElseThrow());
-    CopyTarget target = new CopyTarget(volume.device(), blank);
-    new ReplicaSteps(run)
-        .fill(
-            "the image was copied",
-            check -> image.copyAll(target, found.bytes(), version, run.progress(), check));
+    CopyTarget target = new CopyTarget(volume.device(), DiskAccess.takeBlank(run));
+    DiskAccess.fill(
+        run,
+        "the image was copied",
+        check -> image.copyAll(target, found.bytes(), version, run.progress(), check));
   }
 
   private void createFirmware(ManagedVolume volume) throws IOException, InterruptedException {
@@ -140,19 +139,21 @@ public record VmStepRunner(StorageTools tools, NodeStep run) {
             .findFirst()
             .orElseThrow();
     UefiFiles files = new LibvirtTools(tools).filesOf(target().record().orElseThrow());
-    new Lvm(tools).requireUnused(volume, volume.on(run.self()).orElseThrow());
-    new ReplicaSteps(run)
-        .fill(
-            "the firmware state was written",
-            _ -> {
-              NewFirmware.write(tools, firmware, files, volume.device());
-              List<String> loaders = firmware == FirmwareVolume.TPM ? List.of() : bootLoaders();
-              if (!loaders.isEmpty()) {
-                try (DiskFile variables = tools.host().open(volume.device(), true)) {
-                  BootEntries.add(variables, loaders);
-                }
-              }
-            });
+    if (!volume.hasFiles()) {
+      new Lvm(tools).requireUnused(volume, volume.on(run.self()).orElseThrow());
+    }
+    DiskAccess.fill(
+        run,
+        "the firmware state was written",
+        _ -> {
+          NewFirmware.write(tools, firmware, files, volume.device());
+          List<String> loaders = firmware == FirmwareVolume.TPM ? List.of() : bootLoaders();
+          if (!loaders.isEmpty()) {
+            try (DiskFile variables = tools.host().open(volume.device(), true)) {
+              BootEntries.add(variables, loaders);
+            }
+          }
+        });
   }
 
   /** Reads this node's replica of the boot disk, which the job has filled before the firmware. */
@@ -163,11 +164,13 @@ public record VmStepRunner(StorageTools tools, NodeStep run) {
             .flatMap(one -> one.diskAt(device).stream())
             .findFirst()
             .orElseThrow();
-    String path = disk.on(run.self()).orElseThrow().path();
-    if (!tools.succeeds("test", "-b", path)) {
-      return List.of();
+    String path = disk.on(run.self()).map(ManagedVolume.Backing::path).orElse(disk.device());
+    if (!disk.hasFiles()) {
+      if (!tools.succeeds("test", "-b", path)) {
+        return List.of();
+      }
+      tools.run("blockdev", "--flushbufs", path); // DRBD's writes bypass this device's cache.
     }
-    tools.run("blockdev", "--flushbufs", path); // DRBD's writes bypass this device's cache.
     try (DiskFile replica = tools.host().open(path, false)) {
       return EfiLoaders.on(replica::read, disk.bytes());
     }

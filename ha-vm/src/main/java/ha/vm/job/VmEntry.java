@@ -87,15 +87,25 @@ public record VmEntry(JobContext context, ResourceId name) {
         throw new UnsafeEdit(old.path());
       }
       Map<String, Object> entry = new LinkedHashMap<>(spec.toYaml());
-      entry.put("live-migration", "false"); // The default of a resource, but not of a VM.
+      boolean inherited =
+          VmExpansion.withTemplates(edit.root(), old.value()).stream()
+              .skip(1)
+              .anyMatch(template -> template.has("live-migration"));
+      if (!inherited) {
+        entry.put("live-migration", "false"); // The default of a resource, but not of a VM.
+      }
       entry.putAll(ResourceEntry.mapping(old.value(), "agent"));
       old.value()
           .get("with")
-          .ifPresent(
-              with -> entry.put("with", ResourceEntry.mapping(with, VmParameters.DEFINITION)));
+          .ifPresent(with ->
+              entry.put(
+                  "with",
+                  ResourceEntry.mapping(with, VmSpec.REPLACED_PARAMETERS.toArray(String[]::new))));
       entry.remove("with", Map.of());
-      entry.remove("live-migration", "true");
-      entry.remove("depends-on", spec.volume(name).value());
+      if (!inherited) {
+        entry.remove("live-migration", "true");
+      }
+      entry.remove("depends-on", spec.fileSystem().orElse(spec.volume(name)).value());
       YamlEdit moved = merged(old.removedFrom(edit), path(), Map.of(), entry);
       // The VM keeps the default timeout of a resource.
       return VmExpansion.setsStartTimeout(edit.root(), old.value())
@@ -103,6 +113,16 @@ public record VmEntry(JobContext context, ResourceId name) {
               List.of(VmSpec.SECTION, name.value(), "operations", "start", "timeout"), "1min")
           : moved;
     });
+  }
+
+  /** True if an older {@code hactl vm create} has written the resource. */
+  public boolean isGenerated() {
+    try {
+      var _ = conversion();
+      return true;
+    } catch (Refusal e) {
+      return false;
+    }
   }
 
   /** The record for the resource's inline definition. */
@@ -146,7 +166,7 @@ public record VmEntry(JobContext context, ResourceId name) {
         .orElseThrow(() -> new Refusal(VmErrors.notFound(name)));
   }
 
-  private Refusal notConvertible(String reason) {
+  public Refusal notConvertible(String reason) {
     return new Refusal(
         VolumeError.VM_UNSUPPORTED,
         "cannot convert " + name + ": " + reason,

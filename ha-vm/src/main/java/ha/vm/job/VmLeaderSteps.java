@@ -62,7 +62,13 @@ public final class VmLeaderSteps {
   private List<LedgerEntry> record() throws Refusal {
     VmRecord vm = target().record().orElseThrow();
     List<LedgerEntry> entries = new ArrayList<>();
-    ManagedVolume current = context.record().volume(vm.volume()).orElseThrow();
+    if (job.plan().kind() == JobKind.CONVERT_VM && context.record().volume(vm.volume()).isEmpty()) {
+      // The files are recorded with their VM, so that a failed job leaves no record that could
+      // delete them.
+      entries.add(context.recorded(job.plan().volumes().getFirst()));
+    }
+    ManagedVolume current =
+        context.record().volume(vm.volume()).orElse(job.plan().volumes().getFirst());
     ManagedVolume volume = current.withSeed(target().seed().or(current::seed));
     if (job.plan().kind() == JobKind.CREATE_VM) {
       new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));
@@ -76,7 +82,7 @@ public final class VmLeaderSteps {
       entries.add(context.recorded(volume));
     }
     boolean converts = job.plan().kind() == JobKind.CONVERT_VM;
-    if (converts && !entry.conversion().equals(vm)) {
+    if (converts && !isStillConvertible(vm)) {
       throw LeaderStep.failure("the definition of the VM has changed since the job started");
     }
     entries.addAll(
@@ -84,6 +90,13 @@ public final class VmLeaderSteps {
             .store(
                 vm, step.configure(converts ? entry.converted(vm.spec()) : entry.with(vm.spec()))));
     return entries;
+  }
+
+  /** The leader cannot read a handwritten definition again. */
+  private boolean isStillConvertible(VmRecord vm) throws Refusal {
+    return entry.isGenerated()
+        ? entry.conversion().equals(vm)
+        : !context.record().revision().orElseThrow().at().isAfter(job.started());
   }
 
   /** An earlier VM with this name may have been stopped before it was removed. */

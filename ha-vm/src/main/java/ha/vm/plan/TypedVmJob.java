@@ -15,6 +15,7 @@ import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
+import ha.model.backup.BackupSubject;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
@@ -33,6 +34,7 @@ import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFiles;
 import ha.storage.job.VolumeResources;
 import ha.storage.plan.DiskChanges;
 import ha.storage.plan.KnownVolumes;
@@ -94,7 +96,8 @@ final class TypedVmJob {
                     spec.storageNodes(),
                     spec.value("storage.volume-group"),
                     new TreeMap<>(),
-                    spec.value("storage.link").map(Integer::valueOf)));
+                    spec.value("storage.link").map(Integer::valueOf),
+                    spec.fileSystem()));
     if (creates && spec.existingVolume().isPresent()) {
       new KnownVolumes(preflight).forNewVm(spec.volume(name), name);
     } else if (planner.volume().isPresent()) {
@@ -135,6 +138,7 @@ final class TypedVmJob {
             : PlannedSeed.of(draft, volume, planner.record().orElseThrow(), vm);
     warnAboutGuest(vm, seed.isPresent());
     warnAboutUnnamedDisks(vm, volume);
+    warnAboutFiles(volume);
     PlanBuilder job =
         new PlanBuilder(VmTarget.of(vm, deletedDisk).withSeed(seed))
             .on(nodes, JobAction.VALIDATE_VM);
@@ -146,7 +150,7 @@ final class TypedVmJob {
     if (deletedDisk.isEmpty()) {
       job.add(disks.completion());
     }
-    if (attachesAgain(vm)) {
+    if (!volume.hasFiles() && attachesAgain(vm)) {
       // The job that created the disk may have failed at this step.
       job.add(new JobStep(JobAction.JOIN_DISKS, volume.name(), nodes));
     }
@@ -163,6 +167,30 @@ final class TypedVmJob {
           .plan(JobKind.CREATE_VM, volumes);
     }
     return changePlan(job, vm, volumes, start, deletedDisk);
+  }
+
+  private void warnAboutFiles(ManagedVolume volume) {
+    VolumeFiles files = volume.files().filter(_ -> creates).orElse(null);
+    if (files == null) {
+      return;
+    }
+    if (!files.hasReflinks()) {
+      draft.warnings.add(
+          "%s has no reflinks, so the VM must be stopped for a snapshot, a backup, a clone or an export."
+              .formatted(files.directory()));
+    }
+    context.record().volumes().stream()
+        .filter(whole -> whole.stores(files))
+        .filter(whole ->
+            context
+                .definitions()
+                .backup()
+                .filter(all -> all.includes(BackupSubject.of(whole)))
+                .isPresent())
+        .forEach(whole ->
+            draft.warnings.add(
+                "The backups of the volume %s contain this VM a second time. If that volume has no other data, add it to 'backup.exclude'."
+                    .formatted(whole.name())));
   }
 
   /** Version 1.1.0 could lose the record of a removed VM. */
@@ -284,8 +312,14 @@ final class TypedVmJob {
       }
     }
     if (planner.volume().isEmpty()) {
-      return disks.create(
-          spec.volume(name), target, newDisks, volume -> withSeed(volume, platform));
+      ManagedVolume created =
+          disks.create(spec.volume(name), target, newDisks, volume -> withSeed(volume, platform));
+      if (!spec.storedOn(created.filesMount()).equals(spec)) {
+        throw Refusal.invalid(
+            "'file-system' must name the resource that mounts the volume",
+            "set it to " + created.provider());
+      }
+      return created;
     }
     ManagedVolume volume = planner.volume().get();
     if (planner.record().isEmpty() && spec.cloudInit() && volume.seed().isEmpty()) {

@@ -75,7 +75,18 @@ public final class VmJobTypes {
           typed(ApplyVm.class, VmRequests::reconcile)
               .queriesHosts(VmJobTypes::hostQuery)
               .dueBy(UNAPPLIED),
-          typed(ConvertVm.class, VmRequests::plan).storedAs(JobKind.CONVERT_VM).blocksMigration(),
+          typed(ConvertVm.class, VmRequests::plan)
+              .storedAs(JobKind.CONVERT_VM)
+              .blocksMigration()
+              .queriesHosts((request, _, cluster) ->
+                  new InventoryQuery(
+                      Optional.empty(),
+                      Optional.empty(),
+                      Optional.empty(),
+                      Optional.empty(),
+                      cluster
+                          .configuration()
+                          .flatMap(all -> XenConversion.query(all, request.name())))),
           typed(AdoptVm.class, VmRequests::plan)
               .storedAs(JobKind.ADOPT_VM)
               .queriesHostsIf(_ -> false),

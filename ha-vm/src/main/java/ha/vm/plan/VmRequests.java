@@ -38,6 +38,7 @@ import ha.model.volume.ManagedVolume;
 import ha.model.yaml.YamlReader;
 import ha.model.yaml.check.ResourceDependencies;
 import ha.storage.job.VolumeResources;
+import ha.storage.plan.FileSystems;
 import ha.storage.plan.KnownVolumes;
 import ha.storage.plan.Preflight;
 import ha.storage.plan.VolumeReplication;
@@ -91,7 +92,12 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
     VmPlatform platform = hosts.platform(request.cpuModel());
     Optional<VmSpec> former =
         existing.map(ManagedVolume::id).flatMap(context.record()::vmWithId).map(VmRecord::spec);
-    VmSpec spec = RequestedSpecs.of(request, hosts, nodes, former).withNewVolume(name, volume);
+    VmSpec spec =
+        RequestedSpecs.of(request, hosts, nodes, former)
+            .withNewVolume(name, volume)
+            .storedOn(
+                request.target().fileSystem().isPresent()
+                    ? Optional.of(new FileSystems(preflight).forNewDisks(request.target()).mount()) : existing.flatMap(ManagedVolume::filesMount));
     VmOptions.requireStorable(List.of(spec));
     try {
       return context.supports(Formats.TYPED_VMS)
@@ -146,7 +152,11 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
   }
 
   JobPlan setUpSsh(VolumeRequest.SetUpSsh request) throws Refusal {
-    ManagedVolume volume = new KnownVolumes(preflight).replicated(request.name());
+    KnownVolumes known = new KnownVolumes(preflight);
+    ManagedVolume volume =
+        known.existing(request.name()).hasFiles()
+            ? known.idle(request.name())
+            : known.replicated(request.name());
     return new PlanBuilder(volume.name())
         .add(SshSteps.between(volume))
         .plan(JobKind.SETUP_SSH, List.of(volume));
@@ -227,7 +237,8 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
     }
     if (spec.hypervisor() != old.hypervisor()
         || !spec.existingVolume().equals(old.existingVolume())
-        || !spec.volume(name).equals(old.volume(name))) {
+        || !spec.volume(name).equals(old.volume(name))
+        || !spec.fileSystem().equals(old.fileSystem())) {
       throw new Refusal(
           VmErrors.invalidChange(name, "this command cannot change the hypervisor or the volume"));
     }
@@ -299,6 +310,9 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
       return Optional.empty();
     }
     VmEntry entry = new VmEntry(context, name);
+    if (XenConversion.query(context.definitions(), name).isPresent() && !entry.isGenerated()) {
+      return Optional.of(new XenConversion(preflight, draft, name).plan());
+    }
     VmRecord vm = entry.conversion();
     ManagedVolume volume = new KnownVolumes(preflight).idle(vm.volume());
     for (NodeName node : volume.nodes()) {
@@ -359,8 +373,12 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
           context.record().volumes().stream()
               .filter(one ->
                   one.id().equals(id)
-                      && new ResourceDependencies(context.definitions())
-                          .dependsOn(name, one.name()))
+                      && (one.hasFiles()
+                          ? KnownVolumes.vmOn(one, context)
+                              .filter(vm -> vm.name().equals(name))
+                              .isPresent()
+                          : new ResourceDependencies(context.definitions())
+                              .dependsOn(name, one.name())))
               .findFirst()
               .orElseThrow(() ->
                   new Refusal(

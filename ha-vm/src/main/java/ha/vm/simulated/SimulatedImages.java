@@ -75,7 +75,7 @@ public final class SimulatedImages implements SimulatedTool {
 
   /** A temporary file for the partition table keeps its zeros, so the image has none. */
   private String convert(BlockNode source, BlockNode target) throws ToolFailure {
-    if (target.path().startsWith("/dev/")) {
+    if (target.path().startsWith("/dev/") || !host.list(target.path()).isEmpty()) {
       int start = source.offset().orElseThrow();
       byte[] data =
           Arrays.copyOfRange(content(source.path()), start, start + source.size().orElseThrow());

@@ -31,7 +31,7 @@ public record OverwriteRecords(JobContext context, Job job, LeaderStep step) {
   private List<LedgerEntry> stopUser() {
     List<LedgerEntry> entries = new ArrayList<>();
     users().forEach(user -> entries.addAll(step.stop(user)));
-    if (!isPromotedOnWriter()) {
+    if (!canWrite() && !volume().hasFiles()) {
       OperatorOverride move =
           new OperatorOverride.Move(
               volume().name(), Optional.empty(), Optional.of(writer()), Optional.empty());
@@ -49,13 +49,14 @@ public record OverwriteRecords(JobContext context, Job job, LeaderStep step) {
         return false;
       }
     }
-    if (isPromotedOnWriter()) {
+    if (canWrite()) {
       return true;
     }
     if (context.off().contains(writer()) || step.hasGivenUp()) {
       throw LeaderStep.failure(
-          "the cluster has not promoted %1$s on %2$s; run: hactl explain %1$s"
-              .formatted(volume().name(), writer()));
+          "the cluster has not %3$s %1$s on %2$s; run: hactl explain %1$s"
+              .formatted(
+                  volume().provider(), writer(), volume().hasFiles() ? "mounted" : "promoted"));
     }
     return false;
   }
@@ -70,8 +71,8 @@ public record OverwriteRecords(JobContext context, Job job, LeaderStep step) {
     return context.recorded(volume().withHalfWritten(title));
   }
 
-  private boolean isPromotedOnWriter() {
-    return context.isPromoted(volume().name(), writer());
+  private boolean canWrite() {
+    return context.isWritable(volume(), writer());
   }
 
   /** The node of the next step that is not the leader's. */

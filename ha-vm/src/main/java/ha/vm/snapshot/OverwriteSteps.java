@@ -37,14 +37,21 @@ public record OverwriteSteps(ManagedVolume volume, NodeName writer, List<JobStep
     NodeName writer =
         candidates.stream()
             .filter(node ->
-                context.replica(volume.name(), node).isPresent()
+                (volume.hasFiles()
+                        ? context.isWritable(volume, node)
+                        : context.replica(volume.name(), node).isPresent())
                     && !context.isOnStandby(node)
                     && !context.isMarked(volume.name(), node))
             .min(Comparator.comparing(node -> !context.isPromoted(volume.name(), node)))
             .orElseThrow(() ->
                 Preflight.notReady(
-                    "the job must write to '%s' on %s, but the volume cannot be promoted there"
-                        .formatted(volume.name(), Phrases.any(candidates)),
+                    "the job must write to '%s' on %s, but %s there"
+                        .formatted(
+                            volume.name(),
+                            Phrases.any(candidates),
+                            volume.hasFiles()
+                                ? "its files are not mounted"
+                                : "the volume cannot be promoted"),
                     Fix.hactl("volume", "show", volume.name())));
     preflight.host(writer);
     return new OverwriteSteps(volume, writer, List.of());

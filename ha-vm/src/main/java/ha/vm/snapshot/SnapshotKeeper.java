@@ -47,7 +47,7 @@ public final class SnapshotKeeper {
     lvm = new LvmSnapshots(new StorageTools(host));
   }
 
-  /** The IDs of the snapshots that a node must keep. */
+  /** The IDs of the LVM snapshots that a node must keep. */
   public static Set<String> wanted(ClusterRecord record, NodeName node) {
     Set<String> ids = new TreeSet<>();
     Stream.concat(
@@ -55,7 +55,9 @@ public final class SnapshotKeeper {
                 .flatMap(volume -> volume.snapshots().stream())
                 .map(VolumeSnapshot::spec),
             record.activeJobs().flatMap(job -> job.plan().snapshot().stream()))
-        .filter(spec -> spec.nodes().contains(node))
+        .filter(spec ->
+            spec.nodes().contains(node)
+                && record.volume(spec.volume()).filter(ManagedVolume::hasFiles).isEmpty())
         .forEach(spec -> ids.add(spec.id()));
     return ids;
   }

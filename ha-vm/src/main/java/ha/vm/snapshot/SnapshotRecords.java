@@ -1,7 +1,12 @@
 package ha.vm.snapshot;
 
+import ha.api.Refusal;
+import ha.api.ResourceStatus;
 import ha.jobs.JobContext;
 import ha.jobs.LeaderHandlers;
+import ha.jobs.LeaderStep;
+import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.SnapshotFindings;
@@ -20,11 +25,28 @@ public record SnapshotRecords(JobContext context, Job job) {
           .on(
               JobAction.LOCK_VM,
               s -> List.of(new LedgerEntry.VmOperationChanged(s.context.at(), s.lock())))
-          .on(
-              JobAction.UNLOCK_VM,
-              s -> List.of(new LedgerEntry.VmOperationEnded(s.context.at(), s.lock())))
+          .on(JobAction.UNLOCK_VM, SnapshotRecords::unlock)
           .on(JobAction.RECORD_SNAPSHOT, s -> List.of(s.recorded(true)))
           .on(JobAction.FORGET_SNAPSHOT, s -> List.of(s.recorded(false)));
+
+  /** Any node can write to files, also one that was offline when the job was planned. */
+  private List<LedgerEntry> unlock() throws Refusal {
+    ResourceId vm = job.step().orElseThrow().vm();
+    List<NodeName> asked =
+        job.plan().steps().stream()
+            .filter(step -> step.action() == JobAction.FREEZE_GUEST)
+            .flatMap(step -> step.nodes().stream())
+            .toList();
+    for (NodeName node : context.members()) {
+      if (!asked.contains(node)
+          && context.state().apply(vm, node) != ResourceStatus.State.STOPPED
+          && job.plan().volumes().getLast().hasFiles()) {
+        throw LeaderStep.failure(
+            vm + " has moved to " + node + " since the job was planned; repeat the command");
+      }
+    }
+    return List.of(new LedgerEntry.VmOperationEnded(context.at(), lock()));
+  }
 
   private VmOperation lock() {
     return new VmOperation.JobLock(job.step().orElseThrow().vm(), job.id());

@@ -78,6 +78,7 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
     if (snapshot
         .spec()
         .vm()
+        .filter(_ -> !volume.hasFiles())
         .filter(one -> one.spec().flag("discard") || one.hypervisor() == HypervisorType.XEN)
         .isPresent()) {
       draft.warnings.add(
@@ -150,7 +151,8 @@ public record SnapshotRequests(JobContext context, Preflight preflight, JobDraft
             .distinct()
             .sorted()
             .toList();
-    if (nodes.isEmpty()) {
+    // The whole divergence of a reflink is reserved from its start.
+    if (nodes.isEmpty() || steps.volume().hasFiles()) {
       return steps;
     }
     if (!context.supports(Formats.SNAPSHOT_RESERVATION)) {

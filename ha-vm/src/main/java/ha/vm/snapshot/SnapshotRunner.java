@@ -2,8 +2,6 @@ package ha.vm.snapshot;
 
 import ha.agents.command.MonoClock;
 import ha.agents.libvirt.TpmState;
-import ha.host.drbd.DrbdDriver;
-import ha.host.drbd.DrbdStatistics;
 import ha.jobs.NodeHandlers;
 import ha.jobs.NodeStep;
 import ha.model.NodeName;
@@ -23,26 +21,16 @@ import ha.model.volume.VolumeSnapshot.SnapshotConsistency;
 import ha.model.volume.VolumeSnapshot.SnapshotDisk;
 import ha.storage.host.DiskOverwrite;
 import ha.storage.host.DiskStream;
-import ha.storage.host.DrbdDevice;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
-import ha.vm.snapshot.LvmSnapshots.ListedVolume;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 
-/**
- * Runs this node's part of a step for a snapshot. The guest is paused instead of DRBD, because
- * {@code drbdadm resume-io} would also end a suspension that waits for fencing.
- */
+/** Runs this node's part of a step for a snapshot. */
 public final class SnapshotRunner {
-
-  private static final Duration MAX_DRAIN = Duration.ofSeconds(15);
 
   public static final NodeHandlers<SnapshotRunner> HANDLERS =
       new NodeHandlers<SnapshotRunner>(SnapshotRunner::new)
@@ -50,11 +38,11 @@ public final class SnapshotRunner {
           .reporting(JobAction.CREATE_SNAPSHOT, s -> JobResult.of(s.create()))
           .reporting(JobAction.THAW_GUEST, s -> s.thaw().map(JobResult::of).orElse(JobResult.NONE))
           .on(JobAction.CANCEL_FREEZE, s -> s.guest.release())
-          .on(JobAction.DELETE_SNAPSHOT, s -> s.lvm.delete(s.spec.id()))
-          .on(JobAction.CHECK_SNAPSHOT, s -> s.requireValid(s.recorded().disks()))
+          .on(JobAction.DELETE_SNAPSHOT, s -> s.store.delete())
+          .on(JobAction.CHECK_SNAPSHOT, s -> s.store.requireValid(s.recorded().disks()))
           .on(
               JobAction.RESERVE_SNAPSHOT_SPACE,
-              s -> s.lvm.reserveForRollback(s.volume, s.spec.id()))
+              s -> new LvmSnapshots(s.tools).reserveForRollback(s.volume, s.spec.id()))
           .on(JobAction.WRITE_SNAPSHOT, SnapshotRunner::write)
           .givesWay(JobAction.WRITE_SNAPSHOT, OverwriteSteps::blocksDemotion);
 
@@ -63,8 +51,7 @@ public final class SnapshotRunner {
   private final SnapshotSpec spec;
   private final ManagedVolume volume;
   private final StorageTools tools;
-  private final DrbdDevice drbd;
-  private final LvmSnapshots lvm;
+  private final SnapshotStore store;
   private final GuestHold guest;
   private final IntConsumer progress;
 
@@ -76,21 +63,19 @@ public final class SnapshotRunner {
     spec = job.plan().snapshot().orElseThrow();
     volume = job.plan().volume(job.step().orElseThrow());
     tools = new StorageTools(host);
-    drbd = new DrbdDevice(tools, volume);
-    lvm = new LvmSnapshots(tools);
+    store =
+        volume.hasFiles()
+            ? new FileSnapshots(run, tools, spec, volume)
+            : new ReplicaSnapshots(run, tools);
     guest = new GuestHold(host, volume.name(), MonoClock.SYSTEM);
   }
 
   private ReplicaPrepared freeze() throws IOException, InterruptedException {
-    if (spec.nodes().contains(self)) {
-      lvm.prepare(volume, self);
-    }
-    DrbdStatistics replica = requireCurrent();
-    String generations = generations(replica);
+    SnapshotStore.StoreState state = store.prepare();
     Optional<SnapshotConsistency> held = Optional.empty();
-    if (replica.isPrimary()) {
+    if (state.writable()) {
       if (spec.vm().isPresent()) {
-        held = guest.hold(spec.id(), spec.vm().get(), hasSeveralDisks());
+        held = guest.hold(spec.id(), spec.vm().get(), store.needsPause());
       } else if (volume.fileSystem().isPresent()) {
         // The directory need not exist while the file system is stopped.
         tools.succeeds("sync", "--file-system", volume.fileSystem().get().directory());
@@ -101,45 +86,14 @@ public final class SnapshotRunner {
           new TpmState(Path.of(tpm.source())).flush();
         }
       }
-      if (hasSeveralDisks()) {
-        // Xen completes the requests of a paused guest in the background.
-        StorageTools.await(
-            MAX_DRAIN,
-            "the disks of " + volume.name() + " have not completed their requests",
-            () -> drbd.is(state -> state.io().userPending() == 0));
-      }
+      store.settle();
     }
-    return new ReplicaPrepared(self, generations, held);
+    return new ReplicaPrepared(self, state.generations(), held);
   }
 
-  /** LVM takes one snapshot at a time. They show one instant if nothing was written in between. */
   private SnapshotCreated create() throws IOException, InterruptedException {
-    // The guest is waiting, so LVM is not asked unless an earlier attempt has left a device.
-    ManagedVolume.Backing first = spec.of(volume.on(self).orElseThrow());
-    if (tools.host().list("/dev/" + first.volumeGroup()).contains(first.logicalVolume())) {
-      lvm.delete(spec.id());
-    }
-    DrbdStatistics before = requireCurrent();
-
-    for (int number : volume.numbers()) {
-      lvm.create(spec, volume, number, self);
-    }
-    DrbdStatistics after = requireCurrent();
-    if (hasSeveralDisks() && (written(before) != written(after) || after.io().diskPending() > 0)) {
-      throw new IOException(
-          "the disks of %s were written to while the snapshot was taken; a guest is resumed after %ds, so retry when the nodes are less busy"
-              .formatted(volume.name(), GuestHold.LIMIT.toSeconds()));
-    }
-    List<SnapshotDisk> disks = new ArrayList<>();
-    for (int number : volume.numbers()) {
-      long kib = drbd.only(number).statistics().map(DrbdStatistics::sizeKib).orElse(0L);
-      if (kib * 1024 < volume.disk(number).bytes()) {
-        throw new IOException(volume.disk(number).device() + " does not have its full size");
-      }
-      disks.add(new SnapshotDisk(number, kib * 1024));
-    }
     // The schedule compares this time with the leader's clock, which has dated the step.
-    return new SnapshotCreated(job.changed(), disks);
+    return new SnapshotCreated(job.changed(), store.create(progress));
   }
 
   private Optional<GuestThawed> thaw() throws IOException, InterruptedException {
@@ -152,18 +106,12 @@ public final class SnapshotRunner {
         before.guest().isPresent()
             ? Optional.of(guest.finish(spec.id(), before.guest().get()))
             : Optional.empty();
-    if (spec.nodes().contains(self)) {
-      lvm.flush(volume, self);
-    }
-    DrbdStatistics replica = requireCurrent();
-    if (!generations(replica).equals(before.generations())) {
+    SnapshotStore.StoreState after = store.finish();
+    if (!after.generations().equals(before.generations())) {
       throw new IOException(
           "the replicas were disconnected, or changed their roles, while the snapshot was taken");
     }
-    if (thawed.isEmpty()
-        && replica.isPrimary()
-        && spec.vm().isPresent()
-        && isHere(spec.vm().get())) {
+    if (thawed.isEmpty() && after.writable() && spec.vm().isPresent() && isHere(spec.vm().get())) {
       throw new IOException("the VM has started while the snapshot was taken");
     }
     return thawed;
@@ -177,7 +125,7 @@ public final class SnapshotRunner {
 
   private void write() throws IOException, InterruptedException {
     VolumeSnapshot snapshot = recorded();
-    requireValid(snapshot.disks());
+    store.requireValid(snapshot.disks());
     long total = snapshot.disks().stream().mapToLong(SnapshotDisk::bytes).sum();
     long done = 0;
     for (SnapshotDisk disk : snapshot.disks()) {
@@ -195,49 +143,7 @@ public final class SnapshotRunner {
     }
   }
 
-  private void requireValid(List<SnapshotDisk> disks) throws IOException, InterruptedException {
-    List<ListedVolume> all = lvm.list();
-    for (SnapshotDisk disk : disks) {
-      ManagedVolume.Backing copy = spec.of(volume.disk(disk.number()).on(self).orElseThrow());
-      if (all.stream().noneMatch(one -> one.is(copy) && !one.isInvalid())) {
-        throw new IOException(copy.path() + " is missing, or has run out of space");
-      }
-    }
-  }
-
   private VolumeSnapshot recorded() {
     return volume.snapshot(spec.name().orElseThrow()).orElseThrow();
-  }
-
-  /** A replica without its peer is known to have every write only if it is the Primary (S15). */
-  private DrbdStatistics requireCurrent() throws IOException, InterruptedException {
-    boolean alone =
-        job.plan().steps().stream()
-            .anyMatch(step -> step.action() == JobAction.FREEZE_GUEST && step.nodes().size() == 1);
-    boolean stores = spec.nodes().contains(self);
-    return drbd.statistics()
-        .filter(state -> alone ? state.isPrimary() : state.isConnected())
-        .filter(state -> stores ? state.disk().equals("UpToDate") : state.isPeerUpToDate())
-        .orElseThrow(() ->
-            new IOException(
-                alone
-                    ? "the replica is no longer the Primary, or its disk has failed"
-                    : "the replicas are no longer connected and up to date"));
-  }
-
-  /** All disks share one connection, so those of the first disk are enough. */
-  private String generations(DrbdStatistics state) throws IOException, InterruptedException {
-    if (!state.disk().equals("UpToDate")) {
-      return "";
-    }
-    return String.join(":", tools.query(DrbdDriver.generationUuids(volume.name() + "/0")));
-  }
-
-  private boolean hasSeveralDisks() {
-    return !volume.extraDisks().isEmpty();
-  }
-
-  private static long written(DrbdStatistics state) {
-    return state.io().diskProgress() - state.readKib();
   }
 }

@@ -2,11 +2,13 @@ package ha.vm.snapshot;
 
 import ha.api.Refusal;
 import ha.api.Replica;
+import ha.api.ResourceStatus;
 import ha.api.VolumeError;
 import ha.api.job.HostInventory.VolumeGroup;
 import ha.jobs.JobContext;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.ResourceId;
 import ha.model.Sha256;
 import ha.model.Sizes;
 import ha.model.job.JobAction;
@@ -16,6 +18,8 @@ import ha.model.message.Fix;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.SnapshotSpec;
+import ha.model.volume.VolumeFiles;
+import ha.storage.plan.FileSystems;
 import ha.storage.plan.KnownVolumes;
 import ha.storage.plan.Preflight;
 import ha.storage.plan.SpaceAllocator;
@@ -30,12 +34,14 @@ import java.util.TreeMap;
  * The steps that take and delete a snapshot of a volume. The plan must list the volume, and its
  * {@code JobDetail} must return {@code spec}.
  *
- * @param replicas the Primary, and both nodes if a Secondary stores the snapshot
+ * @param replicas the Primary, and both nodes if a Secondary stores the snapshot; for files, all
+ *     online nodes
+ * @param writers the nodes that create and delete it; one node does that for files
  */
-public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
+public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas, List<NodeName> writers) {
   /**
    * On the Secondary. The Primary is used if the Secondary is not up to date, has no space, or is
-   * {@code avoided}.
+   * {@code avoided}. Files are read where their VM runs, unless that node is avoided.
    */
   public static SnapshotSteps temporary(
       Preflight preflight, ManagedVolume volume, Optional<NodeName> avoided) throws Refusal {
@@ -54,7 +60,12 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
     List<NodeName> current = currentReplicas(preflight, volume);
     if (!current.contains(node)) {
       throw Preflight.notReady(
-          node + " has no current replica of '" + volume.name() + "'",
+          node
+              + (volume.hasFiles()
+                  ? " has not mounted the files of '"
+                  : " has no current replica of '")
+              + volume.name()
+              + "'",
           Fix.advice("run the command on " + Phrases.any(current)));
     }
     return of(preflight, volume, Optional.empty(), List.of(node), current);
@@ -64,7 +75,12 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
   static SnapshotSteps named(Preflight preflight, ManagedVolume volume, String name)
       throws Refusal {
     List<NodeName> current = currentReplicas(preflight, volume);
-    return of(preflight, volume, Optional.of(name), current, current);
+    return of(
+        preflight,
+        volume,
+        Optional.of(name),
+        volume.hasFiles() ? volume.nodes() : current,
+        current);
   }
 
   private static SnapshotSteps of(
@@ -77,9 +93,11 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
     JobContext context = preflight.context();
     // A Secondary has every write only for as long as the Primary is connected to it (S15).
     List<NodeName> replicas =
-        current.stream().allMatch(node -> context.isPromoted(volume.name(), node))
-            ? current
-            : volume.nodes();
+        volume.hasFiles()
+            ? context.online(volume.nodes())
+            : current.stream().allMatch(node -> context.isPromoted(volume.name(), node))
+                ? current
+                : volume.nodes();
     for (NodeName node : replicas) {
       preflight.host(node);
     }
@@ -102,7 +120,10 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
     String id = Sha256.hex(volume.id() + " " + context.at()).substring(0, 12);
     return new SnapshotSteps(
         new SnapshotSpec(id, name, volume.name(), nodes.stream().sorted().toList(), vm),
-        replicas.stream().sorted().toList());
+        replicas.stream().sorted().toList(),
+        volume.hasFiles() && name.isPresent()
+            ? current.subList(0, 1)
+            : nodes.stream().sorted().toList());
   }
 
   /** The node that stores a temporary snapshot. */
@@ -121,7 +142,7 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
     spec.vm().ifPresent(vm -> steps.add(new JobStep(JobAction.LOCK_VM, vm.name(), List.of())));
     steps.addAll(before);
     steps.add(new JobStep(JobAction.FREEZE_GUEST, spec.volume(), replicas));
-    steps.add(new JobStep(JobAction.CREATE_SNAPSHOT, spec.volume(), spec.nodes()));
+    steps.add(new JobStep(JobAction.CREATE_SNAPSHOT, spec.volume(), writers));
     steps.add(new JobStep(JobAction.THAW_GUEST, spec.volume(), replicas));
     steps.addAll(after);
     spec.vm().ifPresent(vm -> steps.add(new JobStep(JobAction.UNLOCK_VM, vm.name(), List.of())));
@@ -129,7 +150,7 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
   }
 
   public JobStep delete() {
-    return new JobStep(JobAction.DELETE_SNAPSHOT, spec.volume(), spec.nodes());
+    return new JobStep(JobAction.DELETE_SNAPSHOT, spec.volume(), writers);
   }
 
   /** Undoes any part of {@link #take}. */
@@ -148,6 +169,9 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
               .formatted(volume.name(), volume.halfWritten().get()),
           Fix.advice("repeat the rollback or the restore"));
     }
+    if (volume.hasFiles()) {
+      return mounting(preflight, volume);
+    }
     List<NodeName> nodes =
         volume.nodes().stream()
             .filter(node -> isCurrent(context, volume, node))
@@ -159,6 +183,32 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
           Fix.hactl("volume", "show", volume.name()));
     }
     return nodes;
+  }
+
+  /** The nodes that have mounted the files, starting with that of their VM. */
+  private static List<NodeName> mounting(Preflight preflight, ManagedVolume volume) throws Refusal {
+    JobContext context = preflight.context();
+    VolumeFiles files = volume.files().orElseThrow();
+    ResourceId vm =
+        KnownVolumes.vmOn(volume, context)
+            .map(VmRecord::name)
+            .orElseThrow(() ->
+                Preflight.notReady(
+                    "no VM uses the files of '" + volume.name() + "'",
+                    Fix.hactl("vm", "create", "NAME", "--volume", volume.name())));
+    if (!files.hasReflinks() && !context.isStopped(vm)) {
+      throw new Refusal(
+          VolumeError.VM_MUST_BE_STOPPED,
+          "%s must be stopped for a snapshot, because its disks are files on %s, which has no reflinks"
+              .formatted(vm, files.type()),
+          Fix.hactl("stop", vm));
+    }
+    return new FileSystems(preflight)
+        .mountedOn(files).stream()
+            .sorted(
+                Comparator.comparing(
+                    node -> context.state().apply(vm, node) != ResourceStatus.State.STARTED))
+            .toList();
   }
 
   private static boolean isCurrent(JobContext context, ManagedVolume volume, NodeName node) {
@@ -173,6 +223,9 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
 
   private static Optional<Refusal> shortage(
       Preflight preflight, ManagedVolume volume, NodeName node) throws Refusal {
+    if (volume.hasFiles()) {
+      return Optional.empty(); // See FileSpace.
+    }
     Map<String, Long> needed = new TreeMap<>();
     for (ManagedVolume disk : volume.disks()) {
       String name = disk.on(node).orElseThrow().volumeGroup();

@@ -14,6 +14,7 @@ import ha.model.volume.ManagedVolume;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -70,6 +71,7 @@ public record SshSteps(NodeStep run) {
         node,
         ImageDetail.of(run.job())
             .map(image -> image.addresses().get(node))
-            .orElseGet(() -> run.job().plan().volume(run.step()).on(node).orElseThrow().address()));
+            .orElseGet(() ->
+                Objects.requireNonNull(run.job().plan().volume(run.step()).addresses().get(node))));
   }
 }

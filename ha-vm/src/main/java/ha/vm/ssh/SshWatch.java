@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -203,9 +204,14 @@ public final class SshWatch {
         && OperatorOverride.ClusterShutdown.in(record).isEmpty()
         && !leaving
         && record.volumes().stream()
-            .flatMap(volume -> Replica.of(record.attributes(), volume.name(), self).stream())
-            .anyMatch(
-                own -> own.isPrimary() && own.peers().stream().anyMatch(Replica.Peer::isConnected));
+            .anyMatch(volume ->
+                volume.hasFiles()
+                    ? record.members().keySet().containsAll(volume.nodes())
+                    : Replica.of(record.attributes(), volume.name(), self)
+                        .filter(own ->
+                            own.isPrimary()
+                                && own.peers().stream().anyMatch(Replica.Peer::isConnected))
+                        .isPresent());
   }
 
   private boolean isNeeded(CoreSnapshot state) {
@@ -298,9 +304,10 @@ public final class SshWatch {
     }
     // A failed link has its own problem.
     boolean connected =
-        Replica.of(record.attributes(), volume, self).stream()
-            .flatMap(own -> own.peers().stream())
-            .anyMatch(Replica.Peer::isConnected);
+        record.volume(volume).filter(ManagedVolume::hasFiles).isPresent()
+            || Replica.of(record.attributes(), volume, self).stream()
+                .flatMap(own -> own.peers().stream())
+                .anyMatch(Replica.Peer::isConnected);
     return error.filter(_ -> connected).map(MigrationPath.PathFault::text);
   }
 
@@ -324,13 +331,18 @@ public final class SshWatch {
               || !spec.flag("ssh-setup")
               || !volume.complete()
               || volume.isSingle()
-              || volume.on(self).isEmpty()
+              || !volume.nodes().contains(self)
               || volume.replicas().stream()
                   .anyMatch(one -> links.newAddress(volume, one).isPresent())) {
             return;
           }
-          ManagedVolume.Backing own = volume.on(self).get();
-          ManagedVolume.Backing peer = volume.peerOf(own);
+          Map<NodeName, String> addresses = volume.addresses();
+          var own = new MigrationSsh.SshEnd(self, Objects.requireNonNull(addresses.remove(self)));
+          var peer =
+              addresses.entrySet().stream()
+                  .map(other -> new MigrationSsh.SshEnd(other.getKey(), other.getValue()))
+                  .findFirst()
+                  .orElseThrow();
           Incarnation life = state.record().members().get(peer.node());
           // A demo shares its host, and must not change root's keys.
           if (life != null
@@ -338,8 +350,8 @@ public final class SshWatch {
               && !peer.address().startsWith("127.")) {
             logins.putIfAbsent(
                 new MigrationPath(
-                    new MigrationSsh.SshEnd(self, own.address()),
-                    new MigrationSsh.SshEnd(peer.node(), peer.address()),
+                    own,
+                    peer,
                     life,
                     spec.hypervisor() == HypervisorType.XEN,
                     Optional.ofNullable(uris.get(name))),

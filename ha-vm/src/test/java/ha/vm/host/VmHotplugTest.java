@@ -163,9 +163,7 @@ final class VmHotplugTest {
   }
 
   private static VmRecord hvm(VmSpec spec) {
-    VmPlatform hvm =
-        new VmPlatform(
-            "hvm", "", List.of(), Optional.of(true), Optional.of(true), Optional.empty());
+    VmPlatform hvm = new VmPlatform("hvm", "", List.of()).withCdDrive().withEmulatedDevices();
     return new VmRecord(
         OLD.name(),
         OLD.uuid(),

@@ -288,6 +288,8 @@ final class OneServerTest {
                 Optional.empty(),
                 Optional.empty())),
         Optional.empty(),
+        Optional.empty(),
+        new TreeMap<>(),
         Optional.empty());
   }
 }

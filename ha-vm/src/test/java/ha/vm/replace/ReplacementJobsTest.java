@@ -375,6 +375,8 @@ final class ReplacementJobsTest {
         new TreeMap<>(),
         Optional.of(guests),
         Optional.empty(),
+        Optional.empty(),
+        new TreeMap<>(),
         Optional.empty());
   }
 }

@@ -399,7 +399,9 @@ final class SnapshotPlansTest {
         new TreeMap<>(),
         host.vm(),
         Optional.empty(),
-        Optional.of(true).filter(_ -> drbd9));
+        Optional.of(true).filter(_ -> drbd9),
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   private VmRecord vm() {

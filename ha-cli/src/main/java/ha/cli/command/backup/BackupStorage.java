@@ -46,7 +46,7 @@ final class BackupStorage {
     SortedMap<ResourceId, Set<NodeName>> replicas = new TreeMap<>();
     status.resources().forEach(resource -> addReplicas(resource, replicas));
     volumes.stream()
-        .filter(ManagedVolume::complete)
+        .filter(volume -> volume.complete() && !volume.hasFiles())
         .forEach(volume -> replicas.put(volume.name(), new TreeSet<>(volume.nodes())));
     for (OverrideFact fact : status.overrides()) {
       if (fact.override() instanceof ReplicaBehind mark) {

@@ -37,7 +37,7 @@ record GeneratedResources(Supplier<TypedVms> state) {
   /** The VM for which the cluster generates this volume resource. */
   static Optional<String> ownerOf(YamlEdit edit, String volume) {
     return edit.root().entries(VmSpec.SECTION).stream()
-        .filter(vm -> !vm.value().has(VOLUME))
+        .filter(vm -> VmExpansion.generatesVolume(vm.value()))
         .filter(vm ->
             volume.equals(VmExpansion.generatedVolume(vm))
                 || volume.equals(CloneReader.standardId(VmExpansion.generatedVolume(vm))))

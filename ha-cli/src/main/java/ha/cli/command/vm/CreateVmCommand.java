@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "create",
     description = {
-      "Create a VM on its own replicated volume, and start it.",
+      "Create a VM on its own replicated volume or on a cluster file system, and start it.",
       "The source is a disk image (--image), an installation medium (--iso) or an existing volume"
           + " (--volume)."
     },
@@ -44,6 +44,7 @@ final class CreateVmCommand implements Callable<Integer> {
   private final Context context;
 
   @Mixin private final JobOptions options = new JobOptions();
+  @Mixin private final FileSystemOption fileSystem = new FileSystemOption();
   @Mixin private final NodePairOptions pair = new NodePairOptions();
   @Mixin private final FirmwareOptions firmware = new FirmwareOptions();
   @Mixin private final CloudInitOptions cloudInit = new CloudInitOptions();
@@ -179,7 +180,7 @@ final class CreateVmCommand implements Callable<Integer> {
                 Optional.ofNullable(iso).map(path -> ImageCommands.nameOrPath(context, path)),
                 Optional.ofNullable(volume),
                 sizes.stream().findFirst().map(StorageOptions::bytes),
-                StorageOptions.target(devices, volumeGroups, pair),
+                fileSystem.addedTo(StorageOptions.target(devices, volumeGroups, pair)),
                 Optional.ofNullable(hypervisor).map(CreateVmCommand::hypervisor),
                 Optional.ofNullable(bridge),
                 Optional.ofNullable(cpuModel),

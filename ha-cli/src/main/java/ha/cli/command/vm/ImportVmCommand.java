@@ -60,6 +60,7 @@ final class ImportVmCommand implements Callable<Integer> {
 
   private final Context context;
   @Mixin private final JobOptions options = new JobOptions();
+  @Mixin private final FileSystemOption fileSystem = new FileSystemOption();
   @Mixin private final CloudInitOptions cloudInit = new CloudInitOptions();
   @Mixin private final StorageOptions storage = new StorageOptions();
   @Mixin private final StorageOptions.NodePairOptions pair = new StorageOptions.NodePairOptions();
@@ -296,7 +297,7 @@ final class ImportVmCommand implements Callable<Integer> {
         Optional.empty(),
         Optional.empty(),
         diskBytes.apply(boot),
-        storage.target(pair),
+        fileSystem.addedTo(storage.target(pair)),
         Optional.ofNullable(hypervisor).map(CreateVmCommand::hypervisor),
         bridge(vm.networks().isEmpty() ? "" : vm.networks().getFirst().name()),
         Optional.empty(),

@@ -51,6 +51,7 @@ final class RestoreVmCommand implements Callable<Integer> {
   private final Context context;
 
   @Mixin private final JobOptions options = new JobOptions();
+  @Mixin private final FileSystemOption fileSystem = new FileSystemOption();
   @Mixin private final StorageOptions storage = new StorageOptions();
   @Mixin private final NodePairOptions pair = new NodePairOptions();
 
@@ -155,7 +156,7 @@ final class RestoreVmCommand implements Callable<Integer> {
             target,
             backup.id(),
             manifest,
-            storage.target(pair),
+            fileSystem.addedTo(storage.target(pair)),
             SetVmCommand.parse(settings),
             Optional.ofNullable(bridge),
             Optional.ofNullable(mount),
@@ -198,10 +199,12 @@ final class RestoreVmCommand implements Callable<Integer> {
           "--confirm and --keep-settings need --in-place", "add --in-place, or omit them");
     }
     boolean creates = bridge != null || mount != null || start || noStart || !settings.isEmpty();
-    if (inPlace && (creates || !storage.target(pair).equals(StorageTarget.DEFAULT))) {
+    if (inPlace
+        && (creates || !fileSystem.addedTo(storage.target(pair)).equals(StorageTarget.DEFAULT))) {
       throw StorageOptions.usage(
           "--in-place uses the existing VM or volume, so the options for a new one do not apply",
-          "omit --disk, --vg, --nodes, --link, --bridge, --set, --mount, --start and --no-start");
+          "omit --disk, --vg, --file-system, --nodes, --link, --bridge, --set, --mount, --start and"
+              + " --no-start");
     }
   }
 

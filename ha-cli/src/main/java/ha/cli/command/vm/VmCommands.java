@@ -132,7 +132,8 @@ public record VmCommands(Context context) {
   @Command(
       name = "convert",
       description = {
-        "Move a VM from an older hactl vm create to the section vms, without a restart."
+        "Move a Xen VM, or a VM from an older hactl vm create, to the section vms without a"
+            + " restart."
       })
   final class ConvertVmCommand implements Callable<Integer> {
     @Mixin private final JobOptions options = new JobOptions();

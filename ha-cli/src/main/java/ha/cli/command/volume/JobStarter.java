@@ -78,7 +78,7 @@ public record JobStarter(Context context, JobOptions options, List<String> warni
       Page page = context.page().add(started);
       if (request instanceof VolumeRequest.CreateVm) {
         job.plan().volumes().stream()
-            .filter(volume -> !volume.isSingle())
+            .filter(volume -> volume.replicas().size() > 1)
             .forEach(volume -> page.add(replication(volume)));
       }
       context.print(JobPreview.warnings(page, answer, shownWarnings));

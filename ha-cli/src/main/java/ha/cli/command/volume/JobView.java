@@ -313,7 +313,10 @@ final class JobView {
                 + fs.directory()
                 + ". Add 'depends-on: "
                 + volume.mountResource()
-                + "' to the resources that use it.")
+                + "' to the resources that use it."
+                + (volume.hasClusterFileSystem()
+                    ? " To store a VM there, create it with --file-system " + name + "."
+                    : ""))
         .orElse(
             name
                 + " is ready as "

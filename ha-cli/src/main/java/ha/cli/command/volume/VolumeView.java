@@ -74,9 +74,13 @@ final class VolumeView {
                     running.plan().kind() == JobKind.CREATE
                         || running.plan().vm().isPresent()
                         || running.plan().steps().stream()
-                            .anyMatch(step -> step.action() == JobAction.UNCONFIGURE))
+                            .anyMatch(step ->
+                                step.action() == JobAction.UNCONFIGURE
+                                    || step.action() == JobAction.CREATE_FILE))
                 .isPresent();
         return Line.of(Tone.WARNING, creating ? "being created" : "incomplete");
+      } else if (managed.filter(ManagedVolume::hasFiles).isPresent()) {
+        return Line.of("files on " + managed.get().provider());
       } else if (replicas.isEmpty()) {
         return Line.of("stopped");
       } else if (replicas.stream().anyMatch(Replica::isFrozen)) {
@@ -150,7 +154,10 @@ final class VolumeView {
           Line.of(
               managed
                   .map(known ->
-                      Phrases.list(known.disks().stream().map(ManagedVolume::device).toList()))
+                      known.hasFiles()
+                          ? "-"
+                          : Phrases.list(
+                              known.disks().stream().map(ManagedVolume::device).toList()))
                   .orElse("(manual)")),
           Line.of(managed.flatMap(ManagedVolume::fileSystem).map(VolumeView::mount).orElse("-")),
           Line.of(volume.primary()),
@@ -170,9 +177,12 @@ final class VolumeView {
     status
         .managed()
         .ifPresentOrElse(
-            volume ->
-                layout(page, volume)
-                    .detail("verify", Line.of(verification(volume.verify(), context))),
+            volume -> {
+              layout(page, volume);
+              if (!volume.hasFiles()) {
+                page.detail("verify", Line.of(verification(volume.verify(), context)));
+              }
+            },
             () ->
                 page.remark(
                     "This volume was created manually, so 'hactl volume' does not change it."));
@@ -181,6 +191,9 @@ final class VolumeView {
         .ifPresent(job ->
             page.detail(
                 "job " + job.id(), Line.of(job.plan().title() + ": " + JobView.current(job))));
+    if (status.managed().filter(ManagedVolume::hasFiles).isPresent()) {
+      return;
+    }
     page.heading("Replicas");
     SortedSet<NodeName> nodes =
         new TreeSet<>(status.managed().map(ManagedVolume::nodes).orElse(List.of()));
@@ -220,7 +233,7 @@ final class VolumeView {
 
   private static void diskLayout(Page page, ManagedVolume volume) {
     page.detail("size", Line.of(Sizes.rounded(volume.bytes())))
-        .detail("device", Line.of(volume.device()));
+        .detail(volume.hasFiles() ? "file" : "device", Line.of(volume.device()));
     volume.fileSystem().ifPresent(fileSystem -> page.detail("mount", Line.of(mount(fileSystem))));
     for (ManagedVolume.Backing replica : volume.replicas()) {
       String disk = replica.disk().map(path -> " (" + path + ")").orElse("");

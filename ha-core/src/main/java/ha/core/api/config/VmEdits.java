@@ -167,12 +167,20 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
               name, "it exists in the section 'resources'; to move it, " + command + name));
     }
     if (vm != null
-        && (vm.hypervisor() != spec.hypervisor() || !vm.volume().equals(spec.volume(name)))) {
+        && (vm.hypervisor() != spec.hypervisor()
+            || !vm.volume().equals(spec.volume(name))
+            || !vm.spec().fileSystem().equals(spec.fileSystem()))) {
       throw new Refusal(
           VmErrors.invalidChange(
               name,
               "it was created for %s on the volume %s; keep both, or use another name for a new VM"
-                  .formatted(vm.hypervisor().text(), vm.volume())));
+                  .formatted(
+                      vm.hypervisor().text(),
+                      vm.volume()
+                          + vm.spec()
+                              .fileSystem()
+                              .map(" with file-system: %s"::formatted)
+                              .orElse(""))));
     }
   }
 }

@@ -11,6 +11,7 @@ import ha.model.definition.DrbdVolumes;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,15 @@ record RestoreAnswer(JudgedVm vm) {
     AnswerBuilder answer = new AnswerBuilder(VerdictQuestion.RESTORE, vm.view().at());
     List<BackupHealth> backups =
         vm.status().backups().stream().filter(one -> covers(one.subject())).toList();
+    files()
+        .filter(place -> !place.hasReflinks() && vm.node().isPresent())
+        .ifPresent(place ->
+            answer.fault(
+                VerdictCode.BACKUP_NEEDS_STOP.reason(
+                    "it can be backed up only while it is stopped, because its disks are files on "
+                        + place.type(),
+                    Fix.advice(
+                        "stop it for each backup, or restore it to OCFS2 or to its own volume"))));
     if (vm.definitions().backup().isEmpty()) {
       answer.fault(
           VerdictCode.VM_NOT_BACKED_UP.reason(
@@ -56,7 +66,7 @@ record RestoreAnswer(JudgedVm vm) {
         Optional.ofNullable(vm.definitions().vms().get(vm.name()))
             .map(spec -> spec.volume(vm.name()));
     for (Primitive drbd : vm.definitions().primitives()) {
-      if (!DrbdVolumes.isOne(drbd) || !vm.needs(drbd.id())) {
+      if (!DrbdVolumes.isOne(drbd) || !vm.needs(drbd.id()) || storesFiles(drbd.id())) {
         continue;
       }
       ManagedVolume volume = vm.view().record().volume(drbd.id()).orElse(null);
@@ -86,8 +96,20 @@ record RestoreAnswer(JudgedVm vm) {
   private boolean covers(BackupSubject subject) {
     return switch (subject.kind()) {
       case VM -> subject.name().equals(vm.name().value());
-      case VOLUME, RAW_VOLUME -> vm.needs(new ResourceId(subject.name()));
+      case VOLUME, RAW_VOLUME ->
+          vm.needs(new ResourceId(subject.name())) && !storesFiles(new ResourceId(subject.name()));
       case CLUSTER -> false;
     };
+  }
+
+  private Optional<VolumeFiles> files() {
+    return Optional.ofNullable(vm.definitions().vms().get(vm.name()))
+        .flatMap(spec -> vm.view().record().volume(spec.volume(vm.name())))
+        .flatMap(ManagedVolume::files);
+  }
+
+  /** The VM's own backup has all that the VM needs from such a volume. */
+  private boolean storesFiles(ResourceId volume) {
+    return files().filter(place -> vm.dependencies().dependsOn(place.mount(), volume)).isPresent();
   }
 }

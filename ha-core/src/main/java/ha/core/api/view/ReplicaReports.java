@@ -79,7 +79,7 @@ public final class ReplicaReports {
         view.standing(node) == Standing.LOST
             || (node.equals(view.self()) && view.leader().isEmpty());
     view.record().volumes().stream()
-        .filter(volume -> mayRun && volume.nodes().contains(node))
+        .filter(volume -> mayRun && volume.on(node).isPresent())
         .forEach(volume -> volumes.add(volume.name()));
     for (var primitive : view.definitions().map(Definitions::primitives).orElse(List.of())) {
       String name = Replica.PREFIX + primitive.id();

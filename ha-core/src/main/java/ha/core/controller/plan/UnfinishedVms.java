@@ -46,6 +46,7 @@ public final class UnfinishedVms {
             held.add(vm);
           }
           if (spec.existingVolume().isEmpty()
+              && spec.fileSystem().isEmpty()
               && record.volume(spec.volume(vm)).filter(ManagedVolume::complete).isEmpty()) {
             held.add(spec.volume(vm));
           }

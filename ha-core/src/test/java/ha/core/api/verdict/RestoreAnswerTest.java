@@ -15,10 +15,12 @@ import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
+import ha.model.volume.VolumeFiles;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class RestoreAnswerTest extends HandlerScene {
@@ -118,6 +120,30 @@ final class RestoreAnswerTest extends HandlerScene {
     commit(new LedgerEntry.VolumeChanged(AT, extra, Optional.of(volume)));
 
     assertThat(after(tested(true)).cause()).contains("do not include its volume extra");
+  }
+
+  @Test
+  void aVmWithFilesNeedsNoBackupOfTheirVolume() {
+    String config =
+        CONFIG
+            .replace("{root: {size: 1G}}}", "{root: {size: 1G}}, file-system: images}")
+            .replace(
+                "resources:\n",
+                """
+                resources:
+                  r0: {agent: drbd, with: {resource: r0}, promotable: {promoted-max: 2, notify: true}}
+                  images: {agent: filesystem, with: {device: /dev/drbd0, directory: /srv/xen, type: ocfs2}, clone: true, depends-on: r0}
+                """);
+    commit(new LedgerEntry.DefinitionsApplied(AT, config, "root@alice", ""));
+    activeConfig = read(config);
+    var place =
+        new VolumeFiles(
+            new ResourceId("images"), "/srv/xen", "ocfs2", new TreeMap<>(), new TreeMap<>());
+    var volume =
+        ManagedVolume.ofFile(new ResourceId("shop-disk"), "id", 1, place).withComplete(true);
+    commit(new LedgerEntry.VolumeChanged(AT, volume.name(), Optional.of(volume)));
+
+    assertThat(after(tested(true)).result()).isEqualTo(VerdictResult.YES);
   }
 
   @Test

@@ -69,8 +69,12 @@ record CheckedServer(NodeName self, StorageHost host, Path root, CoreSnapshot st
   List<VmRecord> libvirtVms() {
     return state.record().vms().stream()
         .filter(vm -> vm.complete() && vm.hypervisor() != HypervisorType.XEN)
-        .filter(
-            vm -> state.record().volume(vm.volume()).flatMap(volume -> volume.on(self)).isPresent())
+        .filter(vm ->
+            state
+                .record()
+                .volume(vm.volume())
+                .filter(volume -> volume.nodes().contains(self))
+                .isPresent())
         .toList();
   }
 

@@ -44,6 +44,6 @@ public final class ReadinessChecks {
   }
 
   private static boolean hasVolumes(NodeName self, CoreSnapshot state) {
-    return state.record().volumes().stream().anyMatch(volume -> volume.on(self).isPresent());
+    return state.record().volumes().stream().anyMatch(volume -> volume.nodes().contains(self));
   }
 }

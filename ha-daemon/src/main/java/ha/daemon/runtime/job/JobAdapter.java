@@ -52,6 +52,7 @@ import ha.vm.image.ImageWatch;
 import ha.vm.query.VmQueries;
 import ha.vm.reboot.DepartureRisks;
 import ha.vm.reboot.ResyncWait;
+import ha.vm.snapshot.FileSystemWatch;
 import ha.vm.snapshot.SnapshotKeeper;
 import ha.vm.snapshot.SnapshotWatch;
 import ha.vm.ssh.SshWatch;
@@ -133,6 +134,7 @@ public final class JobAdapter
             attributes,
             this::reportLost);
     new ImageWatch(self, ImageFiles.LOCAL, this::tryToStart).schedule(tasks);
+    new FileSystemWatch(host, self, attributes, this::reportLost).schedule(tasks);
     new LockCleanup(repositories).schedule(self, tasks);
     var repairs =
         new HostRepairs(self, api, monitor, attributes, request -> tryToStart(request).isEmpty());

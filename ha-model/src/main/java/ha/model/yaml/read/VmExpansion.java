@@ -47,7 +47,7 @@ public final class VmExpansion {
     for (Yaml.Entry vm : vms) {
       if (VmReader.isName(vm.key())) {
         VmExpansion expansion = new VmExpansion(vm);
-        if (!vm.value().has("volume")) {
+        if (generatesVolume(vm.value())) {
           resources.add(expansion.volume());
         }
         resources.add(expansion.guest(root));
@@ -70,10 +70,31 @@ public final class VmExpansion {
 
   private static boolean lacksTimeout(Yaml root, Yaml vm, String operation) {
     Optional<Yaml> defaults = root.get("defaults").flatMap(all -> all.get(OPERATIONS));
-    Optional<Yaml> operations = vm.get(OPERATIONS);
-    return Stream.of(defaults, operations, operations.flatMap(all -> all.get(operation)))
+    Stream<Optional<Yaml>> own =
+        withTemplates(root, vm).stream()
+            .map(entry -> entry.get(OPERATIONS))
+            .flatMap(all -> Stream.of(all, all.flatMap(each -> each.get(operation))));
+    return Stream.concat(Stream.of(defaults), own)
         .flatMap(Optional::stream)
         .allMatch(options -> options instanceof Yaml.Mapping && !options.has(TIMEOUT));
+  }
+
+  /** False if the volume has its own entry, or has files and needs no resource. */
+  public static boolean generatesVolume(Yaml vm) {
+    return !vm.has("volume") && !vm.has(VmSpec.FILE_SYSTEM);
+  }
+
+  /** The VM's entry and its chain of templates. The reader reports a cycle. */
+  public static List<Yaml> withTemplates(Yaml root, Yaml vm) {
+    List<Yaml> chain = new ArrayList<>();
+    for (Optional<Yaml> next = Optional.of(vm); next.isPresent() && !chain.contains(next.get()); ) {
+      chain.add(next.get());
+      next =
+          next.get()
+              .text("template")
+              .flatMap(name -> root.get("templates").flatMap(all -> all.get(name)));
+    }
+    return chain;
   }
 
   /** The name of the volume resource for a VM without the key {@code volume}. */
@@ -101,7 +122,11 @@ public final class VmExpansion {
   private Yaml.Entry guest(Yaml root) {
     Yaml written = vm.value();
     boolean xen = written.text("hypervisor").equals(Optional.of(HypervisorType.XEN.text()));
-    Yaml volume = written.get("volume").orElse(scalar(generatedVolume(vm)));
+    Yaml volume =
+        written
+            .get(VmSpec.FILE_SYSTEM)
+            .or(() -> written.get("volume"))
+            .orElse(scalar(generatedVolume(vm)));
     List<Yaml> needs = new ArrayList<>(List.of(volume));
     written.get(ConstraintKeys.DEPENDS_ON).stream()
         .flatMap(value -> value.items().stream())
@@ -123,6 +148,17 @@ public final class VmExpansion {
                     && ResourceReader.WHOLE.find(e.key()).isPresent())
             .filter(e -> !e.key().equals(ConstraintKeys.DEPENDS_ON))
             .toArray(Yaml.Entry[]::new);
+    // A resource overrides its template, so the defaults must not hide the template's values.
+    for (Yaml template : withTemplates(root, written).stream().skip(1).toList().reversed()) {
+      defaults =
+          merged(
+              defaults,
+              entry(
+                  vm.key(),
+                  Stream.of("live-migration", OPERATIONS)
+                      .flatMap(key -> template.find(key).stream())
+                      .toArray(Yaml.Entry[]::new)));
+    }
     return merged(defaults, entry(vm.key(), own));
   }
 

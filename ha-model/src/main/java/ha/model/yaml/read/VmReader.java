@@ -145,6 +145,9 @@ final class VmReader {
     if (vm.has("volume")) {
       refuse(vm, "storage", "does not apply to an existing volume");
     }
+    if (spec.fileSystem().isPresent() && spec.flag("discard")) {
+      refuse(vm, "discard", "would release the space that the files of the disks have reserved");
+    }
     if (spec.value(VmSpec.RAW).orElse("").matches("(?s).*passwd\\s*=.*")) {
       vm.refuse(
           FindingCode.CONFIG_INVALID_VALUE,
@@ -226,6 +229,9 @@ final class VmReader {
         values.getOrDefault(VmSpec.NEW_VOLUME, "none"), VmExpansion.MAX_VOLUME_NAME)) {
       storage.wrong(
           "name", "at most 40 letters, digits and hyphens", "use a name such as web-disk2");
+    }
+    if (vm.has(VmSpec.FILE_SYSTEM)) {
+      refuse(storage, "volume-group", "does not apply to files");
     }
     List<NodeName> nodes = storage.each("nodes", context::node);
     int written = storage.take("nodes").map(list -> list.items().size()).orElse(2);

@@ -1,0 +1,156 @@
+package ha.vm.snapshot;
+
+import ha.agents.AttributeSink;
+import ha.api.job.HostInventory.FileSystemUsage;
+import ha.api.job.VolumeRequest.ReportLostSnapshot;
+import ha.host.schedule.CoreSnapshot;
+import ha.host.schedule.DaemonTasks;
+import ha.host.schedule.PeriodicTask;
+import ha.host.schedule.TaskScheduler.Urgency;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.ledger.ClusterRecord;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.SnapshotSpec;
+import ha.model.volume.VolumeFiles;
+import ha.model.volume.VolumeSnapshot;
+import ha.storage.host.MountedFiles;
+import ha.storage.host.StorageHost;
+import ha.storage.host.StorageTools;
+import ha.storage.job.ManagedVolumeProblems.FileSystemLow;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The work on disk files that no job does: it reports a file system that fills up, deletes
+ * forgotten snapshots, and reports lost ones.
+ */
+public record FileSystemWatch(
+    StorageHost host, NodeName self, AttributeSink attributes, Consumer<ReportLostSnapshot> lost) {
+  private static final Logger LOG = LoggerFactory.getLogger("had");
+
+  public void schedule(DaemonTasks tasks) {
+    PeriodicTask task =
+        tasks.repeatWhile(
+            "disk-files",
+            Duration.ofMinutes(1),
+            Urgency.URGENT,
+            state ->
+                state.recent()
+                    && state.record().volumes().stream().anyMatch(ManagedVolume::hasFiles),
+            state -> {
+              for (VolumeFiles place : places(state.record())) {
+                try {
+                  reportSpace(place);
+                  checkSnapshots(
+                      place,
+                      () ->
+                          tasks
+                              .current()
+                              .filter(now -> SnapshotWatch.mayDelete(now, self))
+                              .map(CoreSnapshot::record));
+                } catch (IOException e) {
+                  LOG.warn("cannot check the files in {}: {}", place.directory(), e.getMessage());
+                }
+              }
+            });
+    tasks.onChange((before, after) -> {
+      if (after.record().activeJobs().count() < before.record().activeJobs().count()) {
+        task.runSoon();
+      }
+    });
+  }
+
+  /** One for each file system. */
+  public static List<VolumeFiles> places(ClusterRecord record) {
+    Map<ResourceId, VolumeFiles> byMount = new TreeMap<>();
+    record
+        .volumes()
+        .forEach(
+            volume -> volume.files().ifPresent(place -> byMount.putIfAbsent(place.mount(), place)));
+    return List.copyOf(byMount.values());
+  }
+
+  /** A file system that does not answer keeps its last report. */
+  public void reportSpace(VolumeFiles place) throws IOException, InterruptedException {
+    MountedFiles files = new MountedFiles(new StorageTools(host), place);
+    String name = FileSystemLow.attribute(place.mount());
+    if (!files.isMounted()) {
+      attributes.set(name, Optional.empty());
+      return;
+    }
+    files
+        .usage()
+        .map(FileSystemUsage::freePercent)
+        .ifPresent(free ->
+            attributes.set(
+                name,
+                Optional.of(free)
+                    .filter(_ -> free < FileSystemUsage.LOW_PERCENT)
+                    .map(String::valueOf)));
+  }
+
+  /**
+   * Each online node has a step before the snapshot is created, so it knows the job that needs it.
+   *
+   * @param state the latest cluster state; empty if it may be outdated
+   */
+  public void checkSnapshots(VolumeFiles place, Supplier<Optional<ClusterRecord>> state)
+      throws IOException, InterruptedException {
+    MountedFiles files = new MountedFiles(new StorageTools(host), place);
+    for (ManagedVolume volume : state.get().map(ClusterRecord::volumes).orElse(List.of())) {
+      if (!volume.hasFiles() || !volume.provider().equals(place.mount()) || !files.isMounted()) {
+        continue;
+      }
+      // A job can take a snapshot at any time, so the state is read again after the directory.
+      SortedMap<String, String> found = files.snapshots(volume);
+      Optional<Set<String>> wanted = state.get().map(FileSystemWatch::wanted);
+      for (Map.Entry<String, String> file : found.entrySet()) {
+        if (wanted.filter(ids -> !ids.contains(file.getValue())).isPresent()) {
+          LOG.info("deleting the forgotten snapshot {}", file.getKey());
+          files.delete(List.of(file.getKey()));
+        }
+      }
+      for (VolumeSnapshot snapshot : volume.snapshots()) {
+        if (snapshot.spec().nodes().contains(self) && isLost(volume, snapshot)) {
+          lost.accept(new ReportLostSnapshot(volume.name(), snapshot.spec().id(), self));
+        }
+      }
+    }
+  }
+
+  private static Set<String> wanted(ClusterRecord record) {
+    return Stream.concat(
+            record.volumes().stream()
+                .flatMap(volume -> volume.snapshots().stream())
+                .map(VolumeSnapshot::spec),
+            record.activeJobs().flatMap(job -> job.plan().snapshot().stream()))
+        .map(SnapshotSpec::id)
+        .collect(Collectors.toSet());
+  }
+
+  /** If the disk is missing too, the file system was just unmounted, or cannot be read. */
+  private boolean isLost(ManagedVolume volume, VolumeSnapshot snapshot)
+      throws IOException, InterruptedException {
+    for (VolumeSnapshot.SnapshotDisk disk : snapshot.disks()) {
+      if (volume.numbers().contains(disk.number())
+          && host.list(snapshot.device(volume, disk, self)).isEmpty()
+          && !host.list(volume.device()).isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
