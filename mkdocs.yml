@@ -52,6 +52,7 @@ nav:
           - docs/guides/vms/import.md
           - docs/guides/vms/images.md
           - docs/guides/vms/uefi-and-tpm.md
+          - docs/guides/vms/disk-files.md
           - docs/guides/vms/snapshots.md
           - docs/guides/vms/backups.md
           - docs/guides/vms/restore.md
