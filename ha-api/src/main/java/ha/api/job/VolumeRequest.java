@@ -145,12 +145,16 @@ public sealed interface VolumeRequest {
           new VmHost.VmQuery(
               hypervisor,
               image,
-              iso,
+              setting("iso").or(() -> iso),
               cloudInit.isPresent(),
-              cpuModel,
+              setting("cpu-model").or(() -> cpuModel),
               furtherImages(),
-              Optional.ofNullable(settings.get("xen-type")),
+              setting("xen-type"),
               Optional.empty()));
+    }
+
+    private Optional<String> setting(String key) {
+      return Optional.ofNullable(settings.get(key));
     }
 
     /** The images that {@link #settings} give to further disks, by disk. */

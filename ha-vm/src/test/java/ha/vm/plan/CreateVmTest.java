@@ -62,6 +62,7 @@ final class CreateVmTest {
   private Optional<Long> diskBytes = Optional.of(40 * GIB);
   private Optional<CloudInitSettings> cloudInit = guest("10.0.0.50/24");
   private boolean start = true;
+  private final TreeMap<String, String> settings = new TreeMap<>();
 
   private HypervisorType hypervisor = HypervisorType.KVM;
   private Optional<String> imageObstacle = Optional.empty();
@@ -70,6 +71,16 @@ final class CreateVmTest {
   private List<String> bridgesOfBob = List.of("br0", "virbr0");
   private List<String> domainsOfBob = List.of();
   private Optional<Long> isoOnBob = Optional.of(GIB);
+
+  @Test
+  void theNodesCheckAnIsoAndACpuModelThatAreGivenAsSettings() {
+    settings.put("iso", "/srv/drivers.iso");
+    settings.put("cpu-model", "Opteron_G5");
+
+    assertThat(request().vmQuery().orElseThrow())
+        .returns(Optional.of("/srv/drivers.iso"), VmHost.VmQuery::iso)
+        .returns(Optional.of("Opteron_G5"), VmHost.VmQuery::cpuModel);
+  }
 
   @Test
   void copiesTheImageOnItsNodeAndStartsTheVm() throws Refusal {
@@ -368,7 +379,7 @@ final class CreateVmTest {
         cloudInit,
         start,
         start,
-        new TreeMap<>());
+        settings);
   }
 
   private JobAnswer submit(boolean dryRun) throws Refusal {
