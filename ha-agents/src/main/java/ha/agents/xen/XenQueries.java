@@ -2,6 +2,7 @@ package ha.agents.xen;
 
 import static ha.host.xen.XenDriver.XL;
 
+import ha.agents.vm.CheckedHost;
 import ha.agents.vm.HostQueries;
 import ha.agents.vm.HypervisorState;
 import ha.host.xen.Domain;
@@ -39,13 +40,19 @@ public record XenQueries(HostQueries queries) {
 
   /** Debian only recommends this package, and the dry run of xl does not look for it. */
   public Optional<StartObstacle> missingDeviceModel() throws IOException, InterruptedException {
-    return queries.host().list(DEBIAN_QEMU).isEmpty()
-            && queries.host().list("/usr/lib").stream().anyMatch(DEBIAN_TOOLS.asMatchPredicate())
+    return lacksDeviceModel(queries.host())
         ? Optional.of(
             StartObstacle.missing(
                 DEBIAN_QEMU,
                 "an HVM guest needs " + DEBIAN_QEMU + "; install the package qemu-system-xen"))
         : Optional.empty();
+  }
+
+  /** True if Debian's Xen is installed without its QEMU. Other distributions are not checked. */
+  public static boolean lacksDeviceModel(CheckedHost host)
+      throws IOException, InterruptedException {
+    return host.list(DEBIAN_QEMU).isEmpty()
+        && host.list("/usr/lib").stream().anyMatch(DEBIAN_TOOLS.asMatchPredicate());
   }
 
   /** Whether xl takes memory from dom0 for a new domain; see xl.conf(5). */

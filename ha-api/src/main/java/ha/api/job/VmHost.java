@@ -94,6 +94,19 @@ public record VmHost(
           Optional.of(vm));
     }
 
+    /** A query for a guest that boots from a boot sector, which needs an HVM domain on Xen. */
+    public static VmQuery forBiosGuest(Optional<HypervisorType> hypervisor) {
+      return new VmQuery(
+          hypervisor,
+          Optional.empty(),
+          Optional.empty(),
+          false,
+          Optional.empty(),
+          new TreeMap<>(),
+          Optional.of("hvm"),
+          Optional.empty());
+    }
+
     /** A query that leaves the CPU model to the cluster. */
     public VmQuery(
         Optional<HypervisorType> hypervisor,

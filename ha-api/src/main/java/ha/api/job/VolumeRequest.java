@@ -481,7 +481,7 @@ public sealed interface VolumeRequest {
       implements VolumeRequest {
     @Override
     public Optional<VmHost.VmQuery> vmQuery() {
-      return Optional.of(new VmHost.VmQuery(hypervisor, Optional.empty(), Optional.empty(), false));
+      return Optional.of(VmHost.VmQuery.forBiosGuest(hypervisor));
     }
   }
 

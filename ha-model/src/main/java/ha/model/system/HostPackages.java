@@ -13,6 +13,7 @@ public final class HostPackages {
           "qemu-system-x86", "qemu-kvm",
           "ovmf", "edk2-ovmf",
           "qemu-utils", "qemu-img",
+          "qemu-system-xen", "xen",
           "xen-utils-common", "xen");
   private static final Map<String, String> FEDORA =
       Map.of("linux-image-generic", "kernel-modules-extra");
@@ -23,6 +24,9 @@ public final class HostPackages {
 
   /** Fedora has only the modules from which this boot loader is built. */
   public static final String PVH_LOADER = "grub-xen-host";
+
+  /** Debian's QEMU for HVM guests. */
+  public static final String XEN_QEMU = "qemu-system-xen";
 
   private HostPackages() {}
 

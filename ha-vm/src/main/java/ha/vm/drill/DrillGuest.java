@@ -1,5 +1,7 @@
 package ha.vm.drill;
 
+import ha.model.vm.HypervisorType;
+import ha.model.vm.VmSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -7,12 +9,14 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The test VM. Its boot sector writes a numbered record about nine times a second, and broadcasts
- * the number when the write is complete. The BIOS does not enable the disk's cache, so QEMU flushes
- * each write. The broadcasts use an RTL8139, which needs the shortest driver.
+ * the number when the write is complete. On KVM, the BIOS does not enable the disk's cache, so QEMU
+ * flushes each write. On Xen, the guest is an HVM domain and flushes its IDE disk itself. The
+ * broadcasts use an RTL8139, which needs the shortest driver.
  */
 record DrillGuest(String id) {
   /** IEEE 802 reserves this type for local experiments. */
@@ -25,6 +29,19 @@ record DrillGuest(String id) {
 
   private static final int IMAGE_BYTES = 1 << 20;
 
+  /** PCI device IDs. */
+  private static final int RTL8139 = 0x8139;
+
+  private static final int NO_CARD = 0xffff;
+
+  /** The first port of the ACPI power management registers. */
+  private static final int XEN_ACPI_PORT = 0xb000;
+
+  private static final int Q35_ACPI_PORT = 0x600;
+
+  /** The settings with which Xen boots the image. The default network card is an RTL8139. */
+  static final Map<String, String> XEN_SETTINGS = Map.of("xen-type", "hvm");
+
   /**
    * One broadcast.
    *
@@ -33,7 +50,16 @@ record DrillGuest(String id) {
    */
   record Acknowledgment(int boot, int firstMissing, int record) {}
 
-  byte[] image() throws IOException {
+  byte[] image(HypervisorType hypervisor) throws IOException {
+    return image(hypervisor, RTL8139);
+  }
+
+  /** The image of a guest that writes its records, but sends no packets. */
+  static byte[] silentImage(HypervisorType hypervisor) throws IOException {
+    return new DrillGuest("000000").image(hypervisor, NO_CARD);
+  }
+
+  private byte[] image(HypervisorType hypervisor, int card) throws IOException {
     ByteBuffer image = ByteBuffer.allocate(IMAGE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     try (InputStream code = DrillGuest.class.getResourceAsStream("guest.hex")) {
       image.put(
@@ -42,8 +68,10 @@ record DrillGuest(String id) {
                   new String(code.readAllBytes(), StandardCharsets.UTF_8)
                       .replaceAll("#.*|\\s", "")));
     }
+    int acpiPort = hypervisor == HypervisorType.XEN ? XEN_ACPI_PORT : Q35_ACPI_PORT;
+    image.position(0x170).putShort((short) acpiPort).putShort((short) card);
     // The BIOS's disk request has its size, the buffer and the sector. The Ethernet frame follows.
-    image.position(0x100).putInt(16).putInt(0x8000).putLong(1);
+    image.position(0x180).putInt(16).putInt(0x8000).putLong(1);
     image
         .put(HexFormat.of().parseHex("ffffffffffff"))
         .put(mac())
@@ -52,7 +80,12 @@ record DrillGuest(String id) {
     return image.putShort(510, (short) 0xaa55).array();
   }
 
-  String networkXml(String bridge) {
+  /** The keys of the section {@code vms} that give the guest its devices. */
+  Map<String, String> settings(HypervisorType hypervisor, String bridge) {
+    return hypervisor == HypervisorType.XEN ? XEN_SETTINGS : Map.of(VmSpec.RAW, networkXml(bridge));
+  }
+
+  private String networkXml(String bridge) {
     return ("<devices><interface type='bridge'><source bridge='%s'/><mac address='%s'/><model"
             + " type='rtl8139'/><rom enabled='no'/><address type='pci' domain='0x0000'"
             + " bus='0x00' slot='0x10' function='0x0'/></interface></devices>")

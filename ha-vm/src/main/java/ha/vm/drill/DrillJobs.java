@@ -2,7 +2,6 @@ package ha.vm.drill;
 
 import ha.api.ApiError;
 import ha.api.Refusal;
-import ha.api.VolumeError;
 import ha.api.job.VolumeRequest.RunDrill;
 import ha.jobs.JobContext;
 import ha.jobs.JobDraft;
@@ -23,8 +22,6 @@ import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobStep;
-import ha.model.message.Fix;
-import ha.model.vm.HypervisorType;
 import ha.model.vm.VmSpec;
 import ha.storage.plan.DiskChanges;
 import ha.storage.plan.Preflight;
@@ -70,12 +67,6 @@ public record DrillJobs(JobDraft draft) {
             .sorted(Comparator.comparing(node -> request.last().equals(Optional.of(node))))
             .toList();
     VmHosts hosts = new VmHosts(preflight, nodes, request.hypervisor());
-    if (hosts.hypervisor() == HypervisorType.XEN) {
-      throw new Refusal(
-          VolumeError.VM_UNSUPPORTED,
-          "the drill's guest runs only on KVM",
-          Fix.advice("see \"Test Xen manually\" in docs/guides/acceptance-checklist.md"));
-    }
     List<String> used =
         context.definitions().vms().values().stream()
             .flatMap(vm -> vm.networks().stream().map(vm::bridge))

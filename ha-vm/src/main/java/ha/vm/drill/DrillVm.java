@@ -23,8 +23,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Creates and deletes the test VM. */
@@ -38,33 +38,39 @@ record DrillVm(DrillClient cluster, DrillDetail drill) {
           .on(JobAction.DRILL_CLEAN_UP, DrillVm::cleanUp);
 
   private void create() throws IOException, InterruptedException {
-    DrillGuest guest = new DrillGuest(drill.id());
     Path image = Path.of("/run/had", drill.vm() + ".raw");
-    PrivateFiles.replace(image, guest.image());
+    PrivateFiles.replace(image, new DrillGuest(drill.id()).image(drill.hypervisor()));
     try {
       cluster.complete(
-          new VolumeRequest.CreateVm(
-              drill.vm(),
-              DrillGuest.MEMORY_BYTES,
-              1,
-              Optional.of(
-                  new DiskImage(cluster.run().self(), image.toString(), DiskImage.ImageFormat.RAW)),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.of(DrillGuest.DISK_BYTES),
-              new VolumeRequest.StorageTarget(
-                  drill.nodes(), drill.volumeGroup(), drill.disks(), Optional.empty()),
-              Optional.of(drill.hypervisor()),
-              Optional.of(drill.bridge()),
-              Optional.empty(),
-              Optional.empty(),
-              /* setUpSsh= */ true,
-              /* start= */ true,
-              new TreeMap<>(
-                  Map.of(VmSpec.RAW, guest.networkXml(drill.bridge()), VmSpec.FREEZE, "false"))));
+          creation(
+              drill,
+              new DiskImage(cluster.run().self(), image.toString(), DiskImage.ImageFormat.RAW)));
     } finally {
       Files.deleteIfExists(image);
     }
+  }
+
+  static VolumeRequest.CreateVm creation(DrillDetail drill, DiskImage image) {
+    SortedMap<String, String> settings =
+        new TreeMap<>(new DrillGuest(drill.id()).settings(drill.hypervisor(), drill.bridge()));
+    settings.put(VmSpec.FREEZE, "false");
+    return new VolumeRequest.CreateVm(
+        drill.vm(),
+        DrillGuest.MEMORY_BYTES,
+        1,
+        Optional.of(image),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(DrillGuest.DISK_BYTES),
+        new VolumeRequest.StorageTarget(
+            drill.nodes(), drill.volumeGroup(), drill.disks(), Optional.empty()),
+        Optional.of(drill.hypervisor()),
+        Optional.of(drill.bridge()),
+        Optional.empty(),
+        Optional.empty(),
+        /* setUpSsh= */ true,
+        /* start= */ true,
+        settings);
   }
 
   /** Both servers run this step, so that either may be lost. Only the first online one acts. */

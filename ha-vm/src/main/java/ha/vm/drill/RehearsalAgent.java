@@ -6,8 +6,10 @@ import ha.agents.AgentSettings;
 import ha.agents.AttributeSink;
 import ha.agents.ClusterView;
 import ha.agents.Operation;
+import ha.agents.ResourceAgent;
 import ha.agents.libvirt.LibvirtAgent;
 import ha.agents.vm.VmParameters;
+import ha.agents.xen.XenAgent;
 import ha.host.domain.VmRenderer;
 import ha.host.schedule.CoreSnapshot;
 import ha.model.MonoTime;
@@ -28,7 +30,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Runs the agent {@code libvirt} for the test VM. The cluster gets neither its results nor its
+ * Runs the hypervisor's agent for the test VM. The cluster gets neither its results nor its
  * attributes.
  */
 public record RehearsalAgent(
@@ -69,10 +71,11 @@ public record RehearsalAgent(
     SortedMap<String, String> parameters = new TreeMap<>(detail.parameters());
     parameters.put(VmParameters.DEFINITION, VmRenderer.render(detail.vm()));
     Duration timeout = sends ? MIGRATION_TIMEOUT : TIMEOUT;
+    HypervisorType hypervisor = detail.vm().hypervisor();
     var call =
         new AgentCall(
             Rehearsals.VM,
-            AgentRef.parse(HypervisorType.LIBVIRT_AGENT),
+            AgentRef.parse(hypervisor.agent()),
             operation,
             Duration.ZERO,
             parameters,
@@ -86,7 +89,11 @@ public record RehearsalAgent(
             AttributeSink.NONE,
             settings.commands(),
             settings.clock());
-    AgentResult result = new LibvirtAgent(settings.with(view), Path.of("/")).perform(call);
+    ResourceAgent agent =
+        hypervisor == HypervisorType.XEN
+            ? new XenAgent(settings.with(view), Path.of("/"))
+            : new LibvirtAgent(settings.with(view), Path.of("/"));
+    AgentResult result = agent.perform(call);
     if (!(result instanceof AgentResult.Ok)) {
       throw new IOException(result.reason());
     }

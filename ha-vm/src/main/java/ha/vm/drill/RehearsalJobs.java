@@ -96,9 +96,7 @@ public record RehearsalJobs(JobDraft draft, JobContext context, Preflight prefli
             .map(VmSpec::hypervisor)
             .findFirst();
     return new InventoryQuery(
-        Optional.empty(),
-        Optional.empty(),
-        Optional.of(new VmHost.VmQuery(type, Optional.empty(), Optional.empty(), false)));
+        Optional.empty(), Optional.empty(), Optional.of(VmHost.VmQuery.forBiosGuest(type)));
   }
 
   private Optional<JobPlan> planOrSkip() {
@@ -168,10 +166,7 @@ public record RehearsalJobs(JobDraft draft, JobContext context, Preflight prefli
         PatchRehearsal.waiting(context.record()).flatMap(Job::step).map(JobStep::server).stream()
             .toList();
     return context.record().vms().stream()
-        .filter(vm ->
-            vm.complete()
-                && vm.hypervisor() != HypervisorType.XEN
-                && context.definitions().vms().containsKey(vm.name()))
+        .filter(vm -> vm.complete() && context.definitions().vms().containsKey(vm.name()))
         .filter(vm ->
             context
                 .record()
@@ -182,8 +177,7 @@ public record RehearsalJobs(JobDraft draft, JobContext context, Preflight prefli
             Comparator.comparing((VmRecord vm) -> !migrates(vm))
                 .thenComparing(vm -> context.isStopped(vm.name()))
                 .thenComparing(VmRecord::name))
-        .orElseThrow(
-            () -> LeaderStep.failure("the section 'vms' has no KVM guest with two replicas"));
+        .orElseThrow(() -> LeaderStep.failure("the section 'vms' has no VM with two replicas"));
   }
 
   private ResourceDefinition.Primitive resource(VmRecord vm) {
@@ -222,13 +216,17 @@ public record RehearsalJobs(JobDraft draft, JobContext context, Preflight prefli
     return preflight.host(node).vm().flatMap(VmHost::facts).orElseThrow();
   }
 
-  /** The guest has no driver for the usual network card, so it gets a port but sends nothing. */
+  /** The guest gets a port on the model's bridge, but sends nothing. */
   private static VmRecord vm(VmRecord model, ManagedVolume volume) throws Refusal {
     SortedMap<String, String> values = new TreeMap<>();
     values.put("hypervisor", model.hypervisor().text());
     values.put(VmSpec.MEMORY, VmSizes.text(DrillGuest.MEMORY_BYTES));
     values.put(VmSpec.CPUS, "1");
-    values.put(VmSpec.MACHINE_TYPE, model.machineType());
+    if (model.hypervisor() == HypervisorType.XEN) {
+      values.putAll(DrillGuest.XEN_SETTINGS);
+    } else {
+      values.put(VmSpec.MACHINE_TYPE, model.machineType());
+    }
     model.spec().cpuModel().ifPresent(cpu -> values.put("cpu-model", cpu));
     List<String> networks = model.spec().networks().stream().limit(1).toList();
     networks.forEach(name -> values.put("networks." + name + ".bridge", model.spec().bridge(name)));

@@ -67,7 +67,7 @@ public final class RehearsalSteps {
   }
 
   void create() throws IOException, InterruptedException {
-    replica.create(new DrillGuest("000000").image());
+    replica.create(DrillGuest.silentImage(detail.vm().hypervisor()));
   }
 
   private void promoteAlone() throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package ha.vm.host;
 
+import ha.agents.xen.XenQueries;
 import ha.api.job.VmHost;
 import ha.api.job.VmHost.HypervisorFacts;
 import ha.api.job.VmHost.InspectedImage;
@@ -30,7 +31,7 @@ import java.util.TreeMap;
 public record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
   private static final String LIBVIRT = "libvirt-daemon-system";
 
-  VmHost inspect() throws IOException, InterruptedException {
+  public VmHost inspect() throws IOException, InterruptedException {
     boolean dom0 = tools.host().read("/proc/xen/capabilities").orElse("").contains("control_d");
     HypervisorType type = query.hypervisor().orElse(dom0 ? HypervisorType.XEN : HypervisorType.KVM);
     if (type == HypervisorType.KVM && dom0) {
@@ -97,16 +98,19 @@ public record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) 
   }
 
   private List<String> missingPackages(HypervisorType type, boolean hasImage)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     StorageHost host = tools.host();
     List<String> missing = new ArrayList<>();
     if (type != HypervisorType.XEN && !host.hasProgram(LibvirtDriver.PROGRAM)) {
       missing.addAll(List.of(LIBVIRT, "qemu-system-x86"));
     }
-    if (type == HypervisorType.XEN
-        && query.xenType().map("pvh"::equals).orElse(query.iso().isEmpty())
-        && !tools.succeeds("test", "-f", XenRenderer.BOOT_LOADER)) {
-      missing.add(HostPackages.PVH_LOADER);
+    if (type == HypervisorType.XEN) {
+      boolean pvh = query.xenType().map("pvh"::equals).orElse(query.iso().isEmpty());
+      if (pvh && !tools.succeeds("test", "-f", XenRenderer.BOOT_LOADER)) {
+        missing.add(HostPackages.PVH_LOADER);
+      } else if (!pvh && XenQueries.lacksDeviceModel(host)) {
+        missing.add(HostPackages.XEN_QEMU);
+      }
     }
     if (hasImage && !host.hasProgram("qemu-img")) {
       missing.add("qemu-utils");

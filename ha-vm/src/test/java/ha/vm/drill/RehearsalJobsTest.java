@@ -81,7 +81,7 @@ final class RehearsalJobsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"free memory", "maintenance mode", "not in sync", "no KVM guest"})
+  @ValueSource(strings = {"free memory", "maintenance mode", "not in sync", "no VM"})
   void anObstacleIsOnlyANote(String note) throws Refusal {
     switch (note) {
       case "free memory" -> cluster.freeMemory = 100 << 20;

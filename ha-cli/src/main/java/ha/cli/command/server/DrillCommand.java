@@ -93,7 +93,9 @@ public final class DrillCommand implements Callable<Integer> {
   @Option(
       names = "--hypervisor",
       paramLabel = "TYPE",
-      description = "kvm, or qemu for a slow emulation (default: that of the other VMs, or kvm).")
+      description =
+          "kvm, xen, or qemu for a slow emulation (default: that of the other VMs, or of this"
+              + " server).")
   private @Nullable HypervisorType hypervisor;
 
   @Option(
