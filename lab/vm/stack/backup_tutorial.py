@@ -11,8 +11,8 @@ from stack.machine import LabError, Machine
 from stack.scenarios import STOCK, scenario
 from stack.stock import StockMachine
 from stack.two_disks import DISKS, MIB, RECORDS_MIB, PauseWatch, Records
-from stack.vm_tutorial import RECORDS_OFFSET, set_timing, write_answers
-from stack.xen_tutorial import TIMEOUT, VM, Run, execute, read_steps
+from stack.vm_tutorial import set_timing, write_answers
+from stack.xen_tutorial import RECORDS_OFFSET, TIMEOUT, VM, Run, execute, read_steps
 
 PAGE = layout.PROJECT / "docs/tutorials/backup-and-restore.md"
 PASSWORD_FILE = "/etc/backup-password"

@@ -14,9 +14,9 @@ from stack.scenarios import STOCK, scenario, writes
 from stack.stock import GUESTS, IMAGES, SHARE
 from stack.stock_faults import RandomRun, fault_rounds, recover
 from stack.two_disks import PLATFORM, hactl
-from stack.vm_tutorial import RECORDS_OFFSET, init_and_join
+from stack.vm_tutorial import init_and_join
 from stack.volume_faults import PATIENCE, is_healthy
-from stack.xen_tutorial import TIMEOUT, Run
+from stack.xen_tutorial import RECORDS_OFFSET, TIMEOUT, Run
 
 VMS = ("web", "mail", "build")
 SNAPSHOT = "busy"

@@ -7,13 +7,14 @@ from pathlib import Path
 from stack import layout, records
 from stack.backup_faults import ACTIVE, Job, await_idle, list_jobs
 from stack.busy_faults import backing_device, create_vms
+from stack.lab import SLOWDOWN
 from stack.machine import LabError
 from stack.scenarios import STOCK, scenario, writes
 from stack.stock import DISKS, StockMachine
 from stack.two_disks import hactl
-from stack.vm_tutorial import RECORDS_OFFSET, write_answers
+from stack.vm_tutorial import write_answers
 from stack.volume_faults import PATIENCE, is_healthy
-from stack.xen_tutorial import Run
+from stack.xen_tutorial import RECORDS_OFFSET, Run
 
 VMS = ("web", "mail")
 LONG_JOB = 2700
@@ -50,7 +51,7 @@ def latest_job(run: Run, kind: str) -> Job:
 def follow(run: Run, kind: str, until: str = "") -> Job:
     """Prints the steps of the latest such job, up to its end or to the action "until"."""
     shown = ""
-    end = time.monotonic() + LONG_JOB
+    end = time.monotonic() + LONG_JOB * SLOWDOWN
     while time.monotonic() < end:
         if job := latest_job(run, kind):
             step = job["plan"]["steps"][job["position"]]
@@ -58,7 +59,7 @@ def follow(run: Run, kind: str, until: str = "") -> Job:
                 return job
             if (text := f"{step['action']} {step['volume']}" if job["state"] == "RUNNING" else job["state"]) != shown:
                 run.say(shown := text)
-        time.sleep(4)
+        time.sleep(4 * SLOWDOWN)
     raise LabError(f"the job is still at {shown}")
 
 

@@ -6,9 +6,8 @@ from stack import busy_faults, layout, records
 from stack.machine import LabError, Machine
 from stack.scenarios import STOCK, scenario, writes
 from stack.two_disks import hactl
-from stack.vm_tutorial import RECORDS_OFFSET
 from stack.volume_faults import PATIENCE, is_healthy
-from stack.xen_tutorial import Run
+from stack.xen_tutorial import RECORDS_OFFSET, Run
 
 STAYS, WAITS = VMS = ("web", "mail")
 MAX_PAUSE = 30  # seconds; includes the time until DRBD notices the loss of its peer

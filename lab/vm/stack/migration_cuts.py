@@ -11,9 +11,8 @@ from stack.machine import LabError
 from stack.scenarios import STOCK, scenario, writes
 from stack.stock import StockMachine
 from stack.stock_faults import recover
-from stack.vm_tutorial import RECORDS_OFFSET
 from stack.volume_faults import PATIENCE, is_healthy
-from stack.xen_tutorial import Run
+from stack.xen_tutorial import RECORDS_OFFSET, Run
 
 SCENARIO = "migration-cuts"
 FOLLOW_EVENTS = (

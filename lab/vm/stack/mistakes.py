@@ -16,9 +16,8 @@ from stack.mistakes_table import HARMLESS, MISTAKES, REHEARSAL_FAILED, Change, M
 from stack.scenarios import STOCK, scenario, writes
 from stack.stock_faults import recover
 from stack.two_disks import hactl
-from stack.vm_tutorial import RECORDS_OFFSET
 from stack.volume_faults import PATIENCE, is_healthy
-from stack.xen_tutorial import Run
+from stack.xen_tutorial import RECORDS_OFFSET, Run
 
 SCENARIO = "mistakes"
 HOMES = {"web": "alice", "mail": "bob"}

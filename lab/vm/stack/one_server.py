@@ -7,8 +7,8 @@ from stack.lab import EMULATION, Lab
 from stack.machine import LabError, Machine
 from stack.scenarios import STOCK, scenario, writes
 from stack.stock import GUESTS
-from stack.vm_tutorial import RECORDS_OFFSET, set_timing, write_answers
-from stack.xen_tutorial import TIMEOUT, VM, Run
+from stack.vm_tutorial import set_timing, write_answers
+from stack.xen_tutorial import RECORDS_OFFSET, TIMEOUT, VM, Run
 
 
 def hactl(run: Run, words: str) -> str:

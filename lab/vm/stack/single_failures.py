@@ -33,9 +33,8 @@ from stack.lab import DETECTION
 from stack.machine import LabError
 from stack.scenarios import STOCK, scenario
 from stack.stock import StockMachine
-from stack.vm_tutorial import RECORDS_OFFSET
 from stack.volume_faults import is_healthy
-from stack.xen_tutorial import VM, Run
+from stack.xen_tutorial import RECORDS_OFFSET, VM, Run
 
 # Seconds. A fault lasts until the guests have worked for STEADY, and until the cluster's timeouts have expired.
 STEADY = 8

@@ -11,9 +11,8 @@ from stack.lab import DETECTION
 from stack.machine import LabError
 from stack.scenarios import STOCK, scenario, writes
 from stack.stock import DISKS, StockMachine
-from stack.vm_tutorial import RECORDS_OFFSET
 from stack.volume_faults import PATIENCE, VOLUME, is_healthy
-from stack.xen_tutorial import VM, Run
+from stack.xen_tutorial import RECORDS_OFFSET, VM, Run
 
 CORE = ("vm-kvm", "disk-hangs", "cable-cut", "both-crash", "disk-returns")
 BACKING_DEVICE = f"$(drbdadm sh-ll-dev {VOLUME}/0)"

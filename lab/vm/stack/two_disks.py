@@ -12,9 +12,9 @@ from stack.lab import EMULATION
 from stack.machine import LabError, Machine
 from stack.scenarios import writes
 from stack.stock import GUESTS, SHARE, StockLab
-from stack.vm_tutorial import RECORDS_OFFSET, init_and_join, set_timing
+from stack.vm_tutorial import init_and_join, set_timing
 from stack.volume_faults import PATIENCE, VOLUME, await_health
-from stack.xen_tutorial import TIMEOUT, VM, Run
+from stack.xen_tutorial import RECORDS_OFFSET, TIMEOUT, VM, Run
 
 DISKS = (0, 1)
 NAS = SHARE / "nas"  # /mnt/nas on both hosts

@@ -9,9 +9,9 @@ from stack.machine import LabError, copy
 from stack.scenarios import STOCK, scenario, writes
 from stack.stock import GUESTS, IMAGES, SHARE, require_mappings
 from stack.two_disks import PLATFORM, hactl
-from stack.vm_tutorial import RECORDS_OFFSET, init_and_join
+from stack.vm_tutorial import init_and_join
 from stack.volume_faults import PATIENCE
-from stack.xen_tutorial import Run
+from stack.xen_tutorial import RECORDS_OFFSET, Run
 
 DEBIAN_BOOT_SECONDS = 1800
 

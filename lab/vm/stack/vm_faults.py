@@ -6,7 +6,7 @@ from collections.abc import Callable
 from stack import layout, records
 from stack.machine import LabError, Machine
 from stack.scenarios import ANY_HOSTS, EMULATED, is_up_again, scenario, writes
-from stack.vm_tutorial import RECORDS_OFFSET, follow_page
+from stack.vm_tutorial import follow_page
 from stack.volume_faults import PATIENCE, await_health
 from stack.xen_tutorial import VM, Run, check_records
 
@@ -31,7 +31,7 @@ def finish(run: Run, boot: str, restarted: bool) -> None:
         raise LabError(f"{VM} was {'not ' if restarted else ''}restarted")
     run.say(f"{VM} writes on {records.latest(VM).node}")
     await_health(run)
-    check_records(run, RECORDS_OFFSET)
+    check_records(run)
 
 
 def start_slow_migration(run: Run, source: Machine, target: Machine) -> None:

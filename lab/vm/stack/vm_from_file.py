@@ -7,9 +7,9 @@ from typing import Any
 from stack import layout, records
 from stack.machine import LabError, Machine
 from stack.scenarios import STOCK, is_up_again, scenario, writes
-from stack.vm_tutorial import RECORDS_OFFSET, XEN_RAW, create_cluster
+from stack.vm_tutorial import create_cluster
 from stack.volume_faults import PATIENCE, VOLUME, await_health
-from stack.xen_tutorial import TIMEOUT, VM, Run, boot_fresh_hosts
+from stack.xen_tutorial import RECORDS_OFFSET, TIMEOUT, VM, XEN_RAW, Run, boot_fresh_hosts
 
 
 def prepare(run: Run, xen: bool) -> dict[str, Any]:

@@ -6,17 +6,23 @@ import shlex
 import tutorial
 
 from stack import layout, records
-from stack.lab import DOMAIN, EMULATION, Lab
+from stack.lab import EMULATION, Lab
 from stack.machine import LabError, Machine
 from stack.scenarios import ANY_HOSTS, scenario
 from stack.stock import GUESTS, StockLab
-from stack.xen_tutorial import TIMEOUT, VM, Run, boot_fresh_hosts, check_records, execute, perform, read_steps
+from stack.xen_tutorial import (
+    TIMEOUT,
+    VM,
+    XEN_RAW,
+    Run,
+    boot_fresh_hosts,
+    check_records,
+    execute,
+    perform,
+    read_steps,
+)
 
 PAGE = layout.PROJECT / "docs/tutorials/first-vm.md"
-RECORDS_OFFSET = 16 << 20  # the second partition of the image from lab/vm/build-guest
-
-# On an emulated CPU, a Xen guest needs two more settings.
-XEN_RAW = "\n".join(line for line in DOMAIN.splitlines() if line.startswith(("tsc_mode", "cpuid")))
 
 SUBSTITUTIONS = {
     "/dev/sdb": "/dev/vdc",
@@ -124,7 +130,7 @@ def follow_page(run: Run, xen: bool) -> None:
     boots = {record.boot for record in records.told(VM)}
     if len(boots) != 2:
         raise LabError(f"{VM} booted {len(boots)} times; expected its first start and one restart after the power loss")
-    check_records(run, RECORDS_OFFSET)
+    check_records(run)
 
 
 def kvm_tutorial(run: Run) -> None:

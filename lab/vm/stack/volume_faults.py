@@ -95,9 +95,9 @@ def create(run: Run) -> None:
 
 def grow(run: Run) -> None:
     """The Primary loses power while DRBD moves its metadata. The job finishes, and no record is lost."""
-    interrupt_job(run, f"volume grow {VOLUME} --size 32M", "USE_NEW_SPACE", prepare(run))
+    interrupt_job(run, f"volume grow {VOLUME} --size 48M", "USE_NEW_SPACE", prepare(run))
     size = int(run.lab.nodes[records.latest(VM).node].must("blockdev --getsize64 /dev/drbd100"))
-    if size < 32 << 20:
+    if size < 48 << 20:
         raise LabError(f"{VOLUME} has only {size} bytes")
 
 

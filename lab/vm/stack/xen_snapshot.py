@@ -7,9 +7,8 @@ from stack.backup_faults import ROLLBACK, SNAPSHOT, list_snapshots
 from stack.machine import Machine
 from stack.scenarios import scenario
 from stack.two_disks import hactl
-from stack.vm_tutorial import XEN_RAW
 from stack.volume_faults import PATIENCE, VOLUME, await_health
-from stack.xen_tutorial import VM, Run
+from stack.xen_tutorial import VM, XEN_RAW, Run
 
 IMAGE = "--image /var/tmp/debian.qcow2"
 # An emulated host needs more than the allowed 45 s for the LVM commands. This adds a minute to the node's deadline.

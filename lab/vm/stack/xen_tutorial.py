@@ -1,5 +1,6 @@
 """Runs the commands of docs/tutorials/xen-on-drbd.md on two freshly installed hosts."""
 
+import shlex
 import time
 from pathlib import Path
 from typing import Protocol
@@ -16,26 +17,24 @@ VM = "web"
 DEVICE = "/dev/drbd100"
 DISK_BYTES = 1 << 30
 TIMEOUT = 700 * SLOWDOWN  # seconds for one command
+RECORDS_OFFSET = 16 << 20  # the second partition of the image from lab/vm/build-guest
 
-# The lab's hosts differ from the reader's: another disk, less space and memory, an emulated
-# CPU, and a guest that boots directly from a kernel.
-GUEST_BOOT = ("kernel", "ramdisk", "extra", "tsc_mode", "cpuid")
+# On an emulated CPU, a Xen guest needs two more settings.
+XEN_RAW = "\n".join(line for line in DOMAIN.splitlines() if line.startswith(("tsc_mode", "cpuid")))
+
+# The lab's hosts differ from the reader's: another disk, less space and memory, and an emulated CPU.
 SUBSTITUTIONS = {
     "/dev/sdb": "/dev/vdc",
-    "--size 40G": "--size 16M",
+    "--memory 2G --cpus 1 --disk 40G": f"--memory 192M --cpus 1 --disk 32M --set raw={shlex.quote(XEN_RAW)}",
+    "~/.ssh/id_ed25519.pub": f"{layout.NODE_KEY}.pub",
     "--size 200G": "--size 320M",
     "--size +100G": "--size +32M",
     "  name: xen-ha\n": "  name: xen-ha\n" + "".join(f"  {line}\n" for line in EMULATION),
-    "memory = 2048": "memory = 96",
-    'kernel = "/usr/lib/grub-xen/grub-i386-xen_pvh.bin"': "\n".join(
-        line for line in DOMAIN.format(name=VM).splitlines() if line.startswith(GUEST_BOOT)
-    ),
 }
 # The tutorial relies on default timeouts, which a slow emulated CPU exceeds.
 LONG_TIMEOUT = f"{10 * SLOWDOWN}min"
 SLOW_SUBSTITUTIONS = {
     "\nnodes:\n": f"\ndefaults:\n  operations: {{timeout: {LONG_TIMEOUT}}}\n\nnodes:\n",
-    "live-migration=true --yes": f"live-migration=true --timeout {LONG_TIMEOUT} --yes",
     "--to bob --timeout 10min": f"--to bob --timeout {LONG_TIMEOUT}",
 }
 
@@ -115,14 +114,14 @@ def perform(run: Run, action: tutorial.Action) -> None:
             raise LabError(f"line {action.line}: unknown action {action.words}")
 
 
-def check_records(run: Run, offset: int = 0) -> None:
+def check_records(run: Run) -> None:
     """Fails if the VM's disk lacks an acknowledged record, or if two copies of the VM have written."""
-    counts = records.check_disks(run.lab.nodes[records.latest(VM).node], {VM: DEVICE}, offset)
+    counts = records.check_disks(run.lab.nodes[records.latest(VM).node], {VM: DEVICE}, RECORDS_OFFSET)
     run.say(f"all {counts[VM]} records are on the disk, from one writer at a time")
 
 
 def xen_tutorial(run: Run) -> None:
-    """The commands of the DRBD and Xen tutorial: a volume from blank disks, live migration, power loss, OCFS2."""
+    """The commands of the DRBD and Xen tutorial: a VM on blank disks, live migration, power loss, OCFS2."""
     steps = read_steps(PAGE, SUBSTITUTIONS | (SLOW_SUBSTITUTIONS if SLOWDOWN > 1 else {}))
     boot_fresh_hosts(run.lab)
     if SLOWDOWN > 1:
