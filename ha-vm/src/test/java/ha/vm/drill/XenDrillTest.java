@@ -5,14 +5,22 @@ import static ha.jobs.TestLeader.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.agents.AgentSettings;
+import ha.agents.ClusterView;
+import ha.agents.Operation;
+import ha.agents.command.Commands;
+import ha.agents.command.MonoClock;
 import ha.api.Refusal;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.VmHost;
 import ha.api.job.VolumeRequest;
 import ha.host.domain.VmRenderer;
+import ha.host.schedule.CoreSnapshot;
 import ha.jobs.TestLeader;
+import ha.model.Formats;
 import ha.model.NodeName;
+import ha.model.Term;
 import ha.model.job.DrillDetail;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
@@ -28,10 +36,13 @@ import ha.vm.VmCluster;
 import ha.vm.host.VmHostInspector;
 import ha.vm.reboot.ServerJobFixture;
 import ha.vm.simulated.SimulatedXen;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The drill and the rehearsal beside a PVH guest, on Debian hosts with Xen. */
 final class XenDrillTest {
@@ -75,6 +86,35 @@ final class XenDrillTest {
     assertThat(plan.steps()).extracting(JobStep::action).contains(JobAction.REHEARSAL_MIGRATE);
     assertThat(VmRenderer.render(plan.detail(RehearsalDetail.class).orElseThrow().vm()))
         .contains("type = \"hvm\"", "vdev=xvda", "bridge=br0");
+  }
+
+  @Test
+  void theRehearsalStartsItsGuestWithXl(@TempDir Path run) throws Exception {
+    JobPlan plan = submit(REHEARSE).job().orElseThrow().plan();
+    RehearsalDetail detail = plan.detail(RehearsalDetail.class).orElseThrow();
+    alice.answer("create", 3, "device model did not start");
+    Commands commands = (command, _) -> alice.run(command, Duration.ofMinutes(1));
+    var settings =
+        new AgentSettings(run, run, run, run, commands, MonoClock.SYSTEM, ClusterView.NONE);
+    var state =
+        new CoreSnapshot(
+            leader.record,
+            Optional.empty(),
+            Term.NONE,
+            Formats.REHEARSALS,
+            true,
+            true,
+            true,
+            true,
+            false,
+            List.of());
+    var agent = new RehearsalAgent(ALICE, settings, () -> state, () -> {});
+
+    assertThatThrownBy(() -> agent.perform(Operation.START, detail, BOB))
+        .hasMessageContaining("device model did not start");
+    assertThat(run.resolve("xen-definitions/ha-rehearsal.cfg"))
+        .content()
+        .contains("type = \"hvm\"");
   }
 
   @Test
