@@ -160,12 +160,16 @@ public sealed interface VolumeRequest {
           new VmHost.VmQuery(
               hypervisor,
               image,
-              iso,
+              setting("iso").or(() -> iso),
               cloudInit.isPresent(),
-              cpuModel,
+              setting("cpu-model").or(() -> cpuModel),
               furtherImages(),
-              Optional.ofNullable(settings.get("xen-type")),
+              setting("xen-type"),
               Optional.empty()));
+    }
+
+    private Optional<String> setting(String key) {
+      return Optional.ofNullable(settings.get(key));
     }
 
     /** The images that {@link #settings} give to further disks, by disk. */
@@ -495,7 +499,7 @@ public sealed interface VolumeRequest {
       implements VolumeRequest {
     @Override
     public Optional<VmHost.VmQuery> vmQuery() {
-      return Optional.of(new VmHost.VmQuery(hypervisor, Optional.empty(), Optional.empty(), false));
+      return Optional.of(VmHost.VmQuery.forBiosGuest(hypervisor));
     }
   }
 
