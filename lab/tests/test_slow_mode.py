@@ -22,4 +22,4 @@ class SlowModeTest(unittest.TestCase):
         steps = xen_tutorial.read_steps(xen_tutorial.PAGE, xen_tutorial.SUBSTITUTIONS | xen_tutorial.SLOW_SUBSTITUTIONS)
         commands = "\n".join(getattr(step, "text", "") for step in steps)
         self.assertIn(f"operations: {{timeout: {xen_tutorial.LONG_TIMEOUT}}}", commands)
-        self.assertEqual(1, commands.count(f"--timeout {xen_tutorial.LONG_TIMEOUT}"))
+        self.assertEqual(2, commands.count(f"--timeout {xen_tutorial.LONG_TIMEOUT}"))

@@ -19,7 +19,10 @@ def prepare(run: Run) -> str:
     if not (lab.alice.more_disks and lab.alice.pid()):
         xen_tutorial(run)
     if "images" in lab.hactl(lab.alice, "volume list"):
+        for vm in ("mail", "build"):
+            lab.hactl(lab.alice, f"vm remove {vm} --delete-disks --confirm {vm}", PATIENCE)
         remove(lab, "images")
+        lab.hactl(lab.alice, f"start {VM} --yes --timeout 10min", PATIENCE)
     return await_health(run)
 
 

@@ -28,7 +28,9 @@ SUBSTITUTIONS = {
     "--memory 2G --cpus 1 --disk 40G": f"--memory 192M --cpus 1 --disk 32M --set raw={shlex.quote(XEN_RAW)}",
     "~/.ssh/id_ed25519.pub": f"{layout.NODE_KEY}.pub",
     "--size 200G": "--size 320M",
-    "--size +100G": "--size +32M",
+    "mail --file-system images --image /var/tmp/debian": "mail --file-system images --image /var/tmp/mail",
+    "build --file-system images --image /var/tmp/debian": "build --file-system images --image /var/tmp/build",
+    "/mnt/nas/vms": "sftp:alice:/var/tmp/backups --schedule never",  # The lab has no third host.
     "  name: xen-ha\n": "  name: xen-ha\n" + "".join(f"  {line}\n" for line in EMULATION),
 }
 # The tutorial relies on default timeouts, which a slow emulated CPU exceeds.
@@ -37,6 +39,10 @@ SLOW_SUBSTITUTIONS = {
     "\nnodes:\n": f"\ndefaults:\n  operations: {{timeout: {LONG_TIMEOUT}}}\n\nnodes:\n",
     "--to bob --timeout 10min": f"--to bob --timeout {LONG_TIMEOUT}",
 }
+
+# By VM: its records before the backup, and the boot and the number from which the restore has undone them.
+BEFORE_BACKUP: dict[str, list[records.Told]] = {}
+UNDONE: dict[str, tuple[str, int]] = {}
 
 
 class Run(Protocol):
@@ -85,7 +91,7 @@ def execute(lab: Lab, command: tutorial.Command, page: Path = PAGE) -> None:
     deadline = time.monotonic() + command.retry * SLOWDOWN
     while True:
         # Lab.ask avoids a slow JVM start on the emulated CPU, but it cannot read the host's files.
-        if command.text.startswith("hactl ") and "/etc/had/" not in command.text:
+        if command.text.startswith("hactl ") and "/etc/" not in command.text:
             status, output = lab.ask(node, command.text.removeprefix("hactl "), TIMEOUT)
         else:
             status, output = node.run(command.text, TIMEOUT)
@@ -103,8 +109,16 @@ def execute(lab: Lab, command: tutorial.Command, page: Path = PAGE) -> None:
 def perform(run: Run, action: tutorial.Action) -> None:
     lab = run.lab
     match action.words:
-        case ["wait-for-vm", host]:
-            lab.wait(f"{VM} writes on {host}", lambda: writes(VM, host), lab.guest_boot_timeout)
+        case ["wait-for-vm", host, *named]:
+            vms = named or [VM]
+            lab.wait(f"{vms} write on {host}", lambda: all(writes(vm, host) for vm in vms), lab.guest_boot_timeout)
+        case ["stop-vm", vm]:  # The emulated CPUs are too slow for three guests.
+            check_records(run)
+            lab.hactl(lab.alice, f"stop {vm} --yes --timeout {LONG_TIMEOUT}", TIMEOUT)
+        case ["note-records", vm]:
+            BEFORE_BACKUP[vm] = records.told(vm)
+        case ["check-restored", vm]:
+            check_restored(run, vm)
         case ["power-off", host]:
             run.act(f"{host} loses its power")
             lab.nodes[host].lose_power()
@@ -114,6 +128,36 @@ def perform(run: Run, action: tutorial.Action) -> None:
             raise LabError(f"line {action.line}: unknown action {action.words}")
 
 
+def disk_file(vm: str) -> str:
+    return f"$(ls /srv/xen/{vm}-disk.*.raw)"
+
+
+def check_restored(run: Run, vm: str) -> None:
+    """The guest must continue between the start of its backup and its last record. The undone records are then forgotten."""
+    lab = run.lab
+    boot = BEFORE_BACKUP[vm][-1].boot
+    lab.wait(f"{vm} has booted again", lambda: writes(vm) and records.latest(vm).boot != boot, lab.guest_boot_timeout)
+    first = min(record.number for record in records.told(vm) if record.boot != boot)
+    last = max(record.number for record in records.told(vm) if record.boot == boot)
+    if not BEFORE_BACKUP[vm][-1].number < first < last:
+        raise LabError(f"{vm} continues at record {first}; its backup began at {BEFORE_BACKUP[vm][-1].number}, and it stopped at {last}")
+    UNDONE[vm] = (boot, first)
+    if records.latest(vm).node != "bob":
+        lab.hactl(lab.alice, f"migrate {vm} --to bob --yes --timeout {LONG_TIMEOUT}", TIMEOUT)
+        lab.wait(f"{vm} writes on bob", lambda: writes(vm, "bob"), lab.guest_boot_timeout)
+
+
+def check_files(run: Run) -> None:
+    for vm, expected_boots in (("mail", 3), ("build", 1)):
+        boot, first = UNDONE.get(vm, ("", 0))
+        kept = [record for record in records.told(vm) if record.boot != boot or record.number < first]
+        read = f"dd if={disk_file(vm)} bs=1M skip={RECORDS_OFFSET >> 20} iflag=direct status=none | tr -d '\\0'"
+        wrong = records.violations(vm, kept, run.lab.alice.must(read, TIMEOUT))
+        if wrong or len({record.boot for record in kept}) != expected_boots:
+            raise LabError(f"{vm} did not boot {expected_boots} times, or lacks records: {wrong}")
+        run.say(f"all {len(kept)} records of {vm} are in its file")
+
+
 def check_records(run: Run) -> None:
     """Fails if the VM's disk lacks an acknowledged record, or if two copies of the VM have written."""
     counts = records.check_disks(run.lab.nodes[records.latest(VM).node], {VM: DEVICE}, RECORDS_OFFSET)
@@ -121,7 +165,7 @@ def check_records(run: Run) -> None:
 
 
 def xen_tutorial(run: Run) -> None:
-    """The commands of the DRBD and Xen tutorial: a VM on blank disks, live migration, power loss, OCFS2."""
+    """The commands of the DRBD and Xen tutorial: live migration and power loss on a volume and on OCFS2, and a restore."""
     steps = read_steps(PAGE, SUBSTITUTIONS | (SLOW_SUBSTITUTIONS if SLOWDOWN > 1 else {}))
     boot_fresh_hosts(run.lab)
     if SLOWDOWN > 1:
@@ -135,7 +179,7 @@ def xen_tutorial(run: Run) -> None:
     boots = {record.boot for record in records.told(VM)}
     if len(boots) != 2:
         raise LabError(f"{VM} booted {len(boots)} times; expected its first start and one restart after the power loss")
-    check_records(run)
+    check_files(run)
 
 
 # Not a decorator, because an untyped decorator would hide the function from mypy.
