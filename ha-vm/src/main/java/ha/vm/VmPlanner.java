@@ -14,7 +14,6 @@ import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
-import ha.model.volume.VolumeFiles;
 import ha.vm.VmAllocator.DiskSource;
 import java.util.ArrayList;
 import java.util.Collection;

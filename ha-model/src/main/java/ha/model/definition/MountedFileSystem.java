@@ -1,10 +1,10 @@
 package ha.model.definition;
 
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.volume.VolumeFileSystem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A file system that a resource mounts, according to its parameters.
@@ -15,8 +15,6 @@ import java.util.Set;
  */
 public record MountedFileSystem(
     Primitive resource, String device, String directory, String type, List<String> options) {
-
-  
 
   public MountedFileSystem {
     options = List.copyOf(options);

@@ -8,7 +8,6 @@ import ha.model.key.Key;
 import ha.model.key.Kind;
 import ha.model.key.Spelling;
 import ha.model.vm.DiskImage.ImageFormat;
-import ha.model.volume.VolumeFiles;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

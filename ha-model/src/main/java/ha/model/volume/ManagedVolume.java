@@ -190,10 +190,13 @@ public record ManagedVolume(
 
   /** The resource that must run on a node before it can use the disks. */
   public ResourceId provider() {
-    return filesMount().orElse(name); }
+    return filesMount().orElse(name);
+  }
 
- /** The resource that mounts the file system of its files. */
- public Optional<ResourceId> filesMount() { return files.map(VolumeFiles::mount); }
+  /** The resource that mounts the file system of its files. */
+  public Optional<ResourceId> filesMount() {
+    return files.map(VolumeFiles::mount);
+  }
 
   /** True for a VM's UEFI variables. DRBD limits their device to {@link #bytes}. */
   public boolean hasExactSize() {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.definition.MountedFileSystem;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -2,8 +2,8 @@ package ha.storage.host;
 
 import ha.api.job.HostInventory.FileSystemUsage;
 import ha.host.ToolQuery;
-import ha.model.definition.MountedFileSystem;
 import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFileSystem;
 import ha.model.volume.VolumeFiles;
 import java.io.IOException;
 import java.time.Duration;

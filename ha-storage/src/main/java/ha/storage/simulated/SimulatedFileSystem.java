@@ -27,9 +27,13 @@ public final class SimulatedFileSystem implements SimulatedTool {
     return "/dev/drbd0 " + directory + " " + type + " rw,relatime 0 0\n";
   }
 
-  boolean handles(ToolCall call) { return has(call.last()) && List.of("df", "stat", "test", "install", "fallocate", "cp", "rm", "sync").contains(call.program()); }
+  boolean handles(ToolCall call) {
+    return has(call.last())
+        && List.of("df", "stat", "test", "install", "fallocate", "cp", "rm", "sync")
+            .contains(call.program());
+  }
 
-boolean has(String path) {
+  boolean has(String path) {
     return (path + "/").startsWith(directory + "/");
   }
 

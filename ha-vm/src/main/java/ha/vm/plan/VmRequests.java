@@ -97,7 +97,8 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
             .withNewVolume(name, volume)
             .storedOn(
                 request.target().fileSystem().isPresent()
-                    ? Optional.of(new FileSystems(preflight).forNewDisks(request.target()).mount()) : existing.flatMap(ManagedVolume::filesMount));
+                    ? Optional.of(new FileSystems(preflight).forNewDisks(request.target()).mount())
+                    : existing.flatMap(ManagedVolume::filesMount));
     VmOptions.requireStorable(List.of(spec));
     try {
       return context.supports(Formats.TYPED_VMS)

@@ -134,7 +134,8 @@ record XenConversion(Preflight preflight, JobDraft draft, ResourceId name) {
     VmRecord found =
         definition.record(
             volume, answers().flatMap(facts -> facts.macAddresses().stream()).toList());
-    VmSpec wanted = found.spec().with("volume", volume.name().value()).storedOn(volume.filesMount());
+    VmSpec wanted =
+        found.spec().with("volume", volume.name().value()).storedOn(volume.filesMount());
     if (volume.files().filter(files -> !files.isOnAllNodes()).isPresent()) {
       wanted = wanted.with("ssh-setup", "false");
     }
