@@ -84,28 +84,7 @@ public record XlConversion(ResourceId name, XlSettings settings) {
    */
   public VmRecord record(ManagedVolume volume, List<String> runningMacs) throws InvalidVmException {
     SortedMap<String, String> values = values();
-    List<VmDevice> devices = new ArrayList<>();
-    for (XlDiskEntry disk : disks()) {
-      int number =
-          volume.numbers().stream()
-              .filter(one -> volume.diskAt(disk.path()).equals(Optional.of(volume.disk(one))))
-              .findFirst()
-              .orElseThrow();
-      if (devices.isEmpty() && number != 0) {
-        throw new InvalidVmException("its boot disk is not the first disk of " + volume.name());
-      }
-      String label = devices.isEmpty() ? InlineVms.DISK : disk.vdev();
-      values.put("disks." + label + ".size", VmSizes.text(volume.disk(number).bytes() >> 20 << 20));
-      devices.add(
-          new VmDevice(
-              DeviceType.DISK,
-              label,
-              disk.vdev(),
-              port(devices),
-              disk.path(),
-              Optional.of(number),
-              false));
-    }
+    List<VmDevice> devices = diskDevices(volume, values);
     List<String> disks = devices.stream().map(VmDevice::name).toList();
     List<String> networks = new ArrayList<>();
     String uuid =
@@ -147,6 +126,34 @@ public record XlConversion(ResourceId name, XlSettings settings) {
         spec,
         Optional.of(spec),
         true);
+  }
+
+  /** Also adds their sizes to {@code values}. */
+  private List<VmDevice> diskDevices(ManagedVolume volume, Map<String, String> values)
+      throws InvalidVmException {
+    List<VmDevice> devices = new ArrayList<>();
+    for (XlDiskEntry disk : disks()) {
+      int number =
+          volume.numbers().stream()
+              .filter(one -> volume.diskAt(disk.path()).equals(Optional.of(volume.disk(one))))
+              .findFirst()
+              .orElseThrow();
+      if (devices.isEmpty() && number != 0) {
+        throw new InvalidVmException("its boot disk is not the first disk of " + volume.name());
+      }
+      String label = devices.isEmpty() ? InlineVms.DISK : disk.vdev();
+      values.put("disks." + label + ".size", VmSizes.text(volume.disk(number).bytes() >> 20 << 20));
+      devices.add(
+          new VmDevice(
+              DeviceType.DISK,
+              label,
+              disk.vdev(),
+              port(devices),
+              disk.path(),
+              Optional.of(number),
+              false));
+    }
+    return devices;
   }
 
   /** Xen ignores the ports, but the record needs different ones. */
