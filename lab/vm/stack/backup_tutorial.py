@@ -12,7 +12,7 @@ from stack.scenarios import STOCK, scenario
 from stack.stock import StockMachine
 from stack.two_disks import DISKS, MIB, RECORDS_MIB, PauseWatch, Records
 from stack.vm_tutorial import set_timing, write_answers
-from stack.xen_tutorial import RECORDS_OFFSET, TIMEOUT, VM, Run, execute, read_steps
+from stack.xen_tutorial import RECORDS_OFFSET, TIMEOUT, VM, Run, execute, read_steps, repeat_if_busy
 
 PAGE = layout.PROJECT / "docs/tutorials/backup-and-restore.md"
 PASSWORD_FILE = "/etc/backup-password"
@@ -79,7 +79,7 @@ def backup_tutorial(run: Run) -> None:
     for step in steps:
         if isinstance(step, tutorial.Command):
             run.say(f"{step.host}# {step.text}")
-            two_disks.repeat_if_busy(run, functools.partial(execute, lab, step, PAGE))
+            repeat_if_busy(run, functools.partial(execute, lab, step, PAGE))
             continue
         match step.words:
             case ["save-password"]:

@@ -4,8 +4,6 @@ import re
 import shutil
 import threading
 import time
-from collections.abc import Callable
-from typing import TypeVar
 
 from stack import layout, records
 from stack.lab import EMULATION
@@ -14,7 +12,7 @@ from stack.scenarios import writes
 from stack.stock import GUESTS, SHARE, StockLab
 from stack.vm_tutorial import init_and_join, set_timing
 from stack.volume_faults import PATIENCE, VOLUME, await_health
-from stack.xen_tutorial import RECORDS_OFFSET, TIMEOUT, VM, Run
+from stack.xen_tutorial import RECORDS_OFFSET, TIMEOUT, VM, Run, repeat_if_busy
 
 DISKS = (0, 1)
 NAS = SHARE / "nas"  # /mnt/nas on both hosts
@@ -28,19 +26,6 @@ TIMING = ", ".join([*EMULATION, "restart-grace: 3min", "takeover-window: 5min"])
 
 # The boot ID of each record, by its number.
 Records = dict[int, str]
-Result = TypeVar("Result")
-
-
-def repeat_if_busy(run: Run, command: Callable[[], Result]) -> Result:
-    """Repeats a command whose preflight checks have timed out on a busy machine."""
-    for _ in range(4):
-        try:
-            return command()
-        except LabError as error:
-            if not any(text in " ".join(str(error).split()) for text in ("did not answer in time", "[daemon-timeout]")):
-                raise
-            run.say("the preflight checks have timed out")
-    return command()
 
 
 def hactl(run: Run, node: Machine, words: str) -> str:

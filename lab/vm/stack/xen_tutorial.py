@@ -1,9 +1,11 @@
 """Runs the commands of docs/tutorials/xen-on-drbd.md on two freshly installed hosts."""
 
+import functools
 import shlex
 import time
+from collections.abc import Callable
 from pathlib import Path
-from typing import Protocol
+from typing import Protocol, TypeVar
 
 import tutorial
 
@@ -43,6 +45,8 @@ SLOW_SUBSTITUTIONS = {
 # By VM: its records before the backup, and the boot and the number from which the restore has undone them.
 BEFORE_BACKUP: dict[str, list[records.Told]] = {}
 UNDONE: dict[str, tuple[str, int]] = {}
+
+Result = TypeVar("Result")
 
 
 class Run(Protocol):
@@ -84,6 +88,18 @@ def boot_fresh_hosts(lab: Lab, xen: bool = True) -> None:
         node.start_bmc()
     lab.boot()
     lab.together(lambda node: node.must("rm /etc/drbd.d/r0.res /etc/ocfs2/cluster.conf /etc/sysctl.d/ha.conf"))
+
+
+def repeat_if_busy(run: Run, command: Callable[[], Result]) -> Result:
+    """Repeats a command whose preflight checks have timed out on a busy machine."""
+    for _ in range(4):
+        try:
+            return command()
+        except LabError as error:
+            if not any(text in " ".join(str(error).split()) for text in ("did not answer in time", "[daemon-timeout]")):
+                raise
+            run.say("the preflight checks have timed out")
+    return command()
 
 
 def execute(lab: Lab, command: tutorial.Command, page: Path = PAGE) -> None:
@@ -175,7 +191,7 @@ def xen_tutorial(run: Run) -> None:
             perform(run, step)
         else:
             run.say(f"{step.host}# {step.text.splitlines()[0]}")
-            execute(run.lab, step)
+            repeat_if_busy(run, functools.partial(execute, run.lab, step))
     boots = {record.boot for record in records.told(VM)}
     if len(boots) != 2:
         raise LabError(f"{VM} booted {len(boots)} times; expected its first start and one restart after the power loss")
