@@ -13,6 +13,8 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.Revision;
 import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFiles;
+import ha.model.yaml.check.ResourceDependencies;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -92,6 +94,14 @@ public record JobContext(
     return definitions.resources().values().stream()
         .flatMap(top -> top.withParts().stream())
         .anyMatch(part -> part.id().equals(id));
+  }
+
+  /** True if the files are on the volume. Its owner may have formatted and mounted it. */
+  public boolean stores(ManagedVolume volume, VolumeFiles place) {
+    return (volume.fileSystem().isPresent() && volume.mountResource().equals(place.mount()))
+        || (defines(volume.name())
+            && defines(place.mount())
+            && new ResourceDependencies(definitions).dependsOn(place.mount(), volume.name()));
   }
 
   public boolean isOnStandby(NodeName node) {

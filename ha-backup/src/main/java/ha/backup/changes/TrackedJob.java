@@ -41,7 +41,7 @@ record TrackedJob(NodeStep run) {
   }
 
   /** Use it only after the step {@code THAW_GUEST}. */
-  SnapshotDevice device(VmDevice disk) throws IOException {
+  SnapshotDevice device(VmDevice disk) throws IOException, InterruptedException {
     return SnapshotDevice.of(run, number(disk));
   }
 

@@ -2,6 +2,7 @@ package ha.backup.source;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,10 +27,27 @@ final class DiskCourtesy {
 
   DiskCourtesy(Path sysfs, Path device) {
     try {
-      addDisks(sysfs.resolve(device.toRealPath().getFileName().toString()));
+      addDisks(
+          Files.isRegularFile(device)
+              ? deviceBelow(sysfs, device)
+              : sysfs.resolve(device.toRealPath().getFileName().toString()));
     } catch (IOException e) {
-      counters.clear(); // It is no block device.
+      counters.clear(); // It is on no block device.
     }
+  }
+
+  private static Path deviceBelow(Path sysfs, Path file) throws IOException {
+    long id = (Long) Files.getAttribute(file, "unix:dev");
+    // The layout of Linux's dev_t: 12 bits of the major number divide the minor number.
+    String numbers = ((id >> 8) & 0xfff) + ":" + ((id & 0xff) | ((id >> 12) & 0xfff00));
+    try (Stream<Path> devices = Files.list(sysfs)) {
+      for (Path device : devices.toList()) {
+        if (Files.readString(device.resolve("dev")).strip().equals(numbers)) {
+          return device;
+        }
+      }
+    }
+    throw new NoSuchFileException("block device " + numbers);
   }
 
   private void addDisks(Path device) throws IOException {

@@ -9,6 +9,7 @@ import ha.jobs.NodeStep;
 import ha.model.MonoTime;
 import ha.model.job.SnapshotFindings;
 import ha.model.volume.VolumeSnapshot;
+import ha.storage.host.DiskAccess;
 import ha.storage.host.DiskFile;
 import ha.storage.host.StorageHost;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.io.InterruptedIOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Optional;
@@ -35,7 +37,9 @@ public record SnapshotDevice(StorageHost host, String path, long bytes) {
   }
 
   /** A disk of the snapshot that the step's job has taken. */
-  public static SnapshotDevice of(NodeStep run, int number) throws IOException {
+  public static SnapshotDevice of(NodeStep run, int number)
+      throws IOException, InterruptedException {
+    DiskAccess.awaitFiles(run, run.job().plan().volumes().getFirst());
     VolumeSnapshot snapshot = SnapshotFindings.taken(run.job());
     VolumeSnapshot.SnapshotDisk disk =
         snapshot.disks().stream()
@@ -131,8 +135,11 @@ public record SnapshotDevice(StorageHost host, String path, long bytes) {
         Thread.sleep(courtesy.pauseAfter(MonoClock.SYSTEM.now().since(start)));
       } catch (IOException e) {
         throw new IOException(
-            "cannot read %s after %d bytes (%s); the snapshot may have run out of space, so check the free space of the volume group with 'vgs'"
-                .formatted(path, position, e.getMessage()),
+            "cannot read %s after %d bytes (%s)".formatted(path, position, e.getMessage())
+                + (Files.isRegularFile(Path.of(path))
+                    ? ""
+                    : "; the snapshot may have run out of space, so check the free space of the"
+                          + " volume group with 'vgs'"),
             e);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

@@ -32,4 +32,16 @@ final class DiskCourtesyTest {
     assertThat(courtesy.pauseAfter(READ)).hasMillis(30);
     assertThat(courtesy.pauseAfter(Duration.ofMinutes(1))).hasSeconds(1);
   }
+
+  @Test
+  void aFileUsesTheDiskOfItsFileSystem(@TempDir Path sysfs, @TempDir Path directory)
+      throws Exception {
+    Path file = Files.createFile(directory.resolve("web.raw"));
+    Process stat = new ProcessBuilder("stat", "--format=%Hd:%Ld", file.toString()).start();
+    Files.createDirectories(sysfs.resolve("drbd100"));
+    Files.write(sysfs.resolve("drbd100/dev"), stat.getInputStream().readAllBytes());
+    Files.writeString(sysfs.resolve("drbd100/inflight"), "       0       10\n");
+
+    assertThat(new DiskCourtesy(sysfs, file).pauseAfter(READ)).hasMillis(30);
+  }
 }

@@ -83,7 +83,8 @@ record RenamingCluster(RunningCluster cluster, NodeRename rename, Revision base,
     }
     return cluster.session().ask(Endpoints.MANAGED_VOLUMES).volumes().stream()
             .anyMatch(volume ->
-                volume.hasClusterFileSystem() && volume.on(new NodeName(rename.from())).isPresent())
+                (volume.hasClusterFileSystem() || volume.hasFiles())
+                    && volume.nodes().contains(new NodeName(rename.from())))
         ? List.of(
             PreflightIssue.refuses(
                 SetupCode.NODE_NOT_REPLACEABLE,

@@ -183,11 +183,6 @@ public record ManagedVolume(
     return files.isPresent();
   }
 
-  /** True if that is the place of files on this volume's file system. */
-  public boolean stores(VolumeFiles place) {
-    return fileSystem.isPresent() && mountResource().equals(place.mount());
-  }
-
   /** The resource that must run on a node before it can use the disks. */
   public ResourceId provider() {
     return filesMount().orElse(name);

@@ -42,6 +42,14 @@ public final class DiskAccess {
     return true;
   }
 
+  /** A step can continue on a node that has unmounted the volume's files meanwhile. */
+  public static void awaitFiles(NodeStep run, ManagedVolume volume)
+      throws IOException, InterruptedException {
+    if (volume.hasFiles()) {
+      MountedFiles.of(tools(run), volume).await();
+    }
+  }
+
   /** True if nothing on this node has one of the volume's disks open. */
   public static boolean isClosed(StorageTools tools, ManagedVolume volume)
       throws IOException, InterruptedException {

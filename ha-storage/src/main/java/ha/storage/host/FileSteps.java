@@ -5,6 +5,7 @@ import ha.model.job.JobAction;
 import ha.model.job.JobStep;
 import ha.model.volume.ManagedVolume;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.stream.Stream;
 
 /** The steps for the files of a volume: its cloud-init seed, and any disks that are files. */
@@ -19,6 +20,7 @@ public record FileSteps(StorageTools tools, ManagedVolume volume, JobStep step) 
           .on(JobAction.ALLOCATE_FILE, FileSteps::allocate)
           .on(JobAction.GROW_FILE, FileSteps::allocate)
           .on(JobAction.RESIZE_GUEST_FILE, FileSteps::resizeGuestDisk)
+          .on(JobAction.CHECK_CLOSED, FileSteps::requireClosed)
           .on(JobAction.DELETE_FILES, FileSteps::delete)
           .on(JobAction.WRITE_SEED, s -> s.seed().write())
           .on(JobAction.DELETE_SEED, s -> s.seed().delete());
@@ -34,6 +36,14 @@ public record FileSteps(StorageTools tools, ManagedVolume volume, JobStep step) 
     if (!tools.host().read("/proc/xen/capabilities").orElse("").contains("control_d")) {
       new GuestDiskSize(tools).reportNewSize(disk());
     }
+  }
+
+  /** The cluster could not stop an open device, and would fence its node. */
+  private void requireClosed() throws IOException, InterruptedException {
+    StorageTools.await(
+        Duration.ofSeconds(15),
+        "the volume " + volume.name() + " is still open or mounted, so it was left unchanged",
+        () -> DiskAccess.isClosed(tools, volume));
   }
 
   private void delete() throws IOException, InterruptedException {

@@ -8,7 +8,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A block device of the node on which this process runs. */
+/** A block device or disk file of the node on which this process runs. */
 record LocalDiskFile(String device, FileChannel channel) implements DiskFile {
   static DiskFile open(String device, boolean writable) throws IOException {
     Path path = Path.of(device);
@@ -21,7 +21,11 @@ record LocalDiskFile(String device, FileChannel channel) implements DiskFile {
 
   static DiskFile openDirect(String device) throws IOException {
     Path path = Path.of(device);
+    // Java aligns direct reads to the blocks of the file system.
     return Files.isRegularFile(path)
+            && (Files.size(path) % ALIGNMENT != 0
+                || Files.getFileStore(path).getBlockSize() > ALIGNMENT
+                || Files.getFileStore(path).type().equals("tmpfs"))
         ? open(device, false)
         : new LocalDiskFile(device, FileChannel.open(path, StandardOpenOption.READ, direct()));
   }

@@ -22,6 +22,9 @@ public record MountedFiles(StorageTools tools, VolumeFiles place) {
   /** The file system hangs while the other node is lost. */
   private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(10);
 
+  /** A running allocation cannot be interrupted, and blocks the unmount. GFS2 writes each block. */
+  private static final long PIECE_BYTES = 1L << 30;
+
   private record MountEntry(String device, String directory, String type) {}
 
   public static MountedFiles of(StorageTools tools, ManagedVolume volume) {
@@ -96,6 +99,9 @@ public record MountedFiles(StorageTools tools, VolumeFiles place) {
   void allocate(String path, long bytes) throws IOException, InterruptedException {
     await();
     var _ = tools.size(path); // fallocate would create a missing file.
+    for (long offset = 0; offset + PIECE_BYTES < bytes; offset += PIECE_BYTES) {
+      tools.run("fallocate", "--keep-size", "--offset=" + offset, "--length=" + PIECE_BYTES, path);
+    }
     tools.run("fallocate", "--length=" + bytes, path);
     flush(List.of(path));
   }

@@ -13,20 +13,21 @@ import java.util.stream.Stream;
 
 /** Finds the cluster link that replicates a volume after the links have been renumbered. */
 public record ReplicationLinks(Definitions definitions, ClusterRecord record) {
-  /** Empty if the replica's address is still a link, or if a link of its node is a host name. */
-  public Optional<String> newAddress(ManagedVolume volume, ManagedVolume.Backing replica) {
-    List<String> links = addresses(definitions, replica.node());
-    if (links.isEmpty() || links.contains(replica.address())) {
+  /** Empty if the node's address is still a link, or if a link of its node is a host name. */
+  public Optional<String> newAddress(ManagedVolume volume, NodeName node) {
+    List<String> links = addresses(definitions, node);
+    String address = volume.addresses().get(node);
+    if (address == null || links.isEmpty() || links.contains(address)) {
       return Optional.empty();
     }
     // Both replicas must choose the same link, so a peer that is on a link decides.
     Stream<Integer> ofPeer =
-        volume.replicas().stream()
-            .map(one -> addresses(definitions, one.node()).indexOf(one.address()));
+        volume.addresses().entrySet().stream()
+            .map(one -> addresses(definitions, one.getKey()).indexOf(one.getValue()));
     Stream<Integer> former =
-        formerLinks(replica.node(), replica.address())
+        formerLinks(node, address)
             .filter(old -> old.size() == links.size())
-            .map(old -> old.indexOf(replica.address()));
+            .map(old -> old.indexOf(address));
     return Stream.concat(ofPeer, former)
         .filter(link -> link >= 0 && link < links.size())
         .findFirst()

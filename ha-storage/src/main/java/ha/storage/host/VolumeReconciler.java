@@ -160,11 +160,7 @@ public final class VolumeReconciler {
 
   /** The new address is recorded only once this host has it, because migrations use it too. */
   private void followLink(ManagedVolume volume, ReplicationLinks links) throws IOException {
-    Optional<String> address =
-        volume
-            .on(self)
-            .filter(_ -> volume.complete())
-            .flatMap(own -> links.newAddress(volume, own));
+    Optional<String> address = links.newAddress(volume, self).filter(_ -> volume.complete());
     if (address.isPresent() && host.hasAddress(address.get())) {
       cluster.changeAddress(
           new VolumeRequest.ChangeReplicaAddress(volume.name(), self, address.get()));

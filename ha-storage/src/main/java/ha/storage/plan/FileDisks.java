@@ -1,6 +1,7 @@
 package ha.storage.plan;
 
 import ha.api.Refusal;
+import ha.jobs.JobContext;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.JobAction;
@@ -97,13 +98,19 @@ record FileDisks(Preflight preflight, VolumeFiles place) implements DiskKind {
     return new JobStep(JobAction.DELETE_FILES, disk.name(), mounted());
   }
 
-  /** The record of files can outlast the resource that has mounted them. */
   List<JobStep> removal(ManagedVolume volume) throws Refusal {
     List<JobStep> steps = new ArrayList<>(seedStep(JobAction.DELETE_SEED, volume));
-    if (preflight.context().defines(place.mount())) {
+    if (!isAbandoned()) {
       steps.add(deletion(volume));
     }
     return steps;
+  }
+
+  /** The record of files can outlast their file system, which may be beyond repair. */
+  boolean isAbandoned() {
+    JobContext context = preflight.context();
+    return !context.defines(place.mount())
+        || (context.isStopRequested(place.mount()) && context.isStopped(place.mount()));
   }
 
   /** A node that is offline writes the seed when it returns. */

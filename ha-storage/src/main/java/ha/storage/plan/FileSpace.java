@@ -188,7 +188,7 @@ public record FileSpace(JobDraft draft, VolumeFiles place) {
   private Refusal full(String message, Fix... more) {
     Stream<Fix> growth =
         context().record().volumes().stream()
-            .filter(volume -> volume.stores(place))
+            .filter(volume -> context().stores(volume, place))
             .map(volume -> Fix.hactl("volume", "grow", volume.name(), "--size", "+SIZE"));
     return new Refusal(
         VolumeError.FILE_SYSTEM_FULL,

@@ -10,10 +10,12 @@ import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
+import ha.model.backup.BackupSubject;
 import ha.model.definition.MountedFileSystem;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFiles;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -32,11 +34,7 @@ public record FileSystems(Preflight preflight) {
           "files on a file system need no volume group and no blank disk",
           "omit --vg and the device, or omit --file-system");
     }
-    Optional<ManagedVolume> volume = volume(name);
-    if (volume.isPresent()) {
-      new KnownVolumes(preflight).idle(volume.get().name());
-    }
-    ResourceId resource = volume.map(ManagedVolume::mountResource).orElse(name);
+    ResourceId resource = volume(name).map(ManagedVolume::mountResource).orElse(name);
     MountedFileSystem mount =
         mounts()
             .filter(one -> one.resource().id().equals(resource) && one.ofCluster())
@@ -84,8 +82,43 @@ public record FileSystems(Preflight preflight) {
               ? replicating.get()
               : NewVolumes.address(preflight.host(node), target.link()));
     }
-    return new VolumeFiles(
-        mount.resource().id(), mount.directory(), mount.type(), addresses, new TreeMap<>());
+    VolumeFiles place =
+        new VolumeFiles(
+            mount.resource().id(), mount.directory(), mount.type(), addresses, new TreeMap<>());
+    for (ManagedVolume below : preflight.context().record().volumes()) {
+      if (preflight.context().stores(below, place)) {
+        new KnownVolumes(preflight).idle(below.name());
+      }
+    }
+    return place;
+  }
+
+  /** The warnings for a VM that gets this volume. */
+  public List<String> warnings(ManagedVolume volume) {
+    VolumeFiles files = volume.files().orElse(null);
+    if (files == null) {
+      return List.of();
+    }
+    JobContext context = preflight.context();
+    List<String> warnings = new ArrayList<>();
+    if (!files.hasReflinks()) {
+      warnings.add(
+          "%s has no reflinks, so the VM must be stopped for a snapshot, a backup, a clone or an export."
+              .formatted(files.directory()));
+    }
+    for (ManagedVolume whole : context.record().volumes()) {
+      if (context.stores(whole, files)
+          && context
+              .definitions()
+              .backup()
+              .filter(all -> all.includes(BackupSubject.of(whole)))
+              .isPresent()) {
+        warnings.add(
+            "The backups of the volume %s contain this VM a second time. If that volume has no other data, add it to 'backup.exclude'."
+                .formatted(whole.name()));
+      }
+    }
+    return warnings;
   }
 
   /** Present if the target is a managed volume, which only these nodes can mount. */
@@ -102,8 +135,12 @@ public record FileSystems(Preflight preflight) {
                 node -> context.state().apply(place.mount(), node) == ResourceStatus.State.STARTED)
             .toList();
     if (nodes.isEmpty()) {
-      throw Preflight.notReady(
-          "no server has mounted " + place.directory(), Fix.hactl("explain", place.mount()));
+      throw new Refusal(
+          VolumeError.VOLUME_NOT_READY,
+          "no server has mounted " + place.directory(),
+          Fix.hactl("explain", place.mount()),
+          Fix.hactl("stop", place.mount())
+              .after("to remove VMs from a destroyed file system, first run"));
     }
     for (NodeName node : nodes) {
       preflight.host(node);
@@ -139,7 +176,7 @@ public record FileSystems(Preflight preflight) {
         "'" + name + "' is not an OCFS2 or GFS2 file system that the cluster mounts",
         known.isEmpty()
             ? "to create one, run: hactl volume create images --size SIZE --shared ocfs2 --mount"
-                  + " /srv/images"
+                + " /srv/images"
             : "use " + Phrases.any(known));
   }
 }

@@ -65,7 +65,10 @@ public record KnownVolumes(Preflight preflight) {
   public JobPlan removal(ManagedVolume volume) throws Refusal {
     if (volume.hasFiles()) {
       return VolumePlans.remove(
-          volume, new FileDisks(preflight, volume.files().orElseThrow()).removal(volume), false);
+          volume,
+          fileCheck(volume),
+          new FileDisks(preflight, volume.files().orElseThrow()).removal(volume),
+          false);
     }
     requireNoFilesOn(volume);
     List<NodeName> nodes = remainingNodes(volume);
@@ -75,15 +78,40 @@ public record KnownVolumes(Preflight preflight) {
             && preflight.context().supports(Formats.SINGLE_FAILURES);
     return VolumePlans.remove(
         leavesReplica ? volume.onlyOn(nodes.getFirst()) : volume,
+        List.of(),
         nodes.isEmpty() ? List.of() : List.of(new JobStep(JobAction.DELETE, volume.name(), nodes)),
         leavesReplica);
+  }
+
+  /**
+   * The step that checks that no program uses the volume's files. An inventory lists only devices.
+   */
+  public List<JobStep> fileCheck(ManagedVolume volume) {
+    List<NodeName> nodes = preflight.context().online(volume.nodes());
+    return volume.hasFiles() && !nodes.isEmpty()
+        ? List.of(new JobStep(JobAction.CHECK_CLOSED, volume.name(), nodes))
+        : List.of();
+  }
+
+  /** Present if {@link #removal} cannot delete the volume's files. */
+  public Optional<String> remainingFiles(ManagedVolume volume) {
+    return volume
+        .files()
+        .filter(place -> new FileDisks(preflight, place).isAbandoned())
+        .map(place ->
+            "The cluster does not mount %s, so it cannot delete the files of %s."
+                .formatted(place.directory(), volume.name()));
   }
 
   /** Only a command that names a VM or its volume may destroy its disks (S14). */
   public void requireNoFilesOn(ManagedVolume volume) throws Refusal {
     List<ResourceId> stored =
         preflight.context().record().volumes().stream()
-            .filter(other -> other.files().filter(volume::stores).isPresent())
+            .filter(other ->
+                other
+                    .files()
+                    .filter(place -> preflight.context().stores(volume, place))
+                    .isPresent())
             .map(ManagedVolume::name)
             .toList();
     if (!stored.isEmpty()) {

@@ -167,18 +167,13 @@ public final class VolumeJobs {
       throws Refusal {
     ManagedVolume volume = new KnownVolumes(new Preflight(draft)).idle(change.name());
     var links = new ReplicationLinks(draft.context().definitions(), draft.context().record());
-    if (volume
-        .on(change.node())
-        .flatMap(replica -> links.newAddress(volume, replica))
-        .equals(Optional.of(change.address()))) {
-      draft.record(volume.withReplicasOn(change.node(), old -> old.withAddress(change.address())));
-      for (ManagedVolume stored : draft.context().record().volumes()) {
-        stored
-            .files()
-            .filter(volume::stores)
-            .ifPresent(files ->
-                draft.record(stored.with(files.withAddress(change.node(), change.address()))));
-      }
+    if (links.newAddress(volume, change.node()).equals(Optional.of(change.address()))) {
+      draft.record(
+          volume
+              .files()
+              .map(files -> volume.with(files.withAddress(change.node(), change.address())))
+              .orElseGet(() ->
+                  volume.withReplicasOn(change.node(), old -> old.withAddress(change.address()))));
     }
   }
 }

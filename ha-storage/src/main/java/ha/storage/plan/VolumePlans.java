@@ -195,8 +195,10 @@ public final class VolumePlans {
   }
 
   /** {@code deletion} are the steps that delete the data. */
-  static JobPlan remove(ManagedVolume volume, List<JobStep> deletion, boolean leavesReplica) {
+  static JobPlan remove(
+      ManagedVolume volume, List<JobStep> checks, List<JobStep> deletion, boolean leavesReplica) {
     VolumePlans plan = new VolumePlans();
+    plan.steps.addAll(checks);
     if (!volume.isOldReplica()) {
       plan.steps.addAll(withdraw(volume));
       plan.rollback.add(new JobStep(JobAction.RESTART_RESOURCES, volume.name(), LEADER));

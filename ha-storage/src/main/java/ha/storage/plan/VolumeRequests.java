@@ -149,11 +149,7 @@ public record VolumeRequests(
     for (NodeName node : nodes) {
       preflight.requireClosed(volume, node);
     }
-    if (volume.hasFiles() && !context.defines(volume.provider())) {
-      draft.warnings.add(
-          "The cluster no longer mounts %s, so it cannot delete the files."
-              .formatted(volume.files().orElseThrow().directory()));
-    }
+    known.remainingFiles(volume).ifPresent(draft.warnings::add);
     return known.removal(volume);
   }
 

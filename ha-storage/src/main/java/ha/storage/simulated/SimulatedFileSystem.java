@@ -78,7 +78,10 @@ public final class SimulatedFileSystem implements SimulatedTool {
         }
       }
       case "install" -> add(path, 0);
-      case "fallocate" -> allocate(file(call, path), Long.parseLong(call.value("--length")));
+      case "fallocate" ->
+          allocate(
+              file(call, path),
+              call.has("--keep-size") ? 0 : Long.parseLong(call.value("--length")));
       case "cp" -> {
         String source = call.operands().getFirst();
         if (!type.equals("ocfs2")) {

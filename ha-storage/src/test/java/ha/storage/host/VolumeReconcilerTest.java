@@ -3,11 +3,14 @@ package ha.storage.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.jobs.JobUpdate;
+import ha.model.ResourceId;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobStep;
 import ha.model.ledger.LedgerEntry;
 import ha.model.vm.CloudInitSeed;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFiles;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -89,5 +92,22 @@ final class VolumeReconcilerTest extends ReconcilerFixture {
             Optional.empty());
     return new LedgerEntry.JobChanged(
         Instant.EPOCH, JobUpdate.start(1, plan, "root", Instant.EPOCH), "");
+  }
+
+  @Test
+  void filesFollowARenumberedLink() {
+    var addresses = new TreeMap<>(VOLUME.addresses());
+    volume =
+        ManagedVolume.ofFile(
+                WEB,
+                "id",
+                4096,
+                new VolumeFiles(
+                    new ResourceId("images"), "/srv/xen", "gfs2", addresses, new TreeMap<>()))
+            .withComplete(true);
+    yaml = YAML.replace("10.0.0.1", "10.7.0.1");
+    host.addresses.add("10.7.0.1");
+    tick();
+    assertThat(requested).containsOnly("10.7.0.1");
   }
 }

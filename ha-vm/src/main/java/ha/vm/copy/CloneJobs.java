@@ -288,6 +288,7 @@ public record CloneJobs(JobDraft draft, Preflight preflight) {
             .orElseThrow()
             .path(plan.volumes().getLast().disk(disk.number()), run.self());
     StorageHost host = run.service(StorageHost.class);
+    DiskAccess.awaitFiles(run, plan.volumes().getLast());
     DiskAccess.fill(
         run,
         "the disk was copied",

@@ -187,7 +187,7 @@ public record RehearsalJobs(JobDraft draft, JobContext context, Preflight prefli
             own.files().isEmpty()
                 ? Optional.of(own)
                 : context.record().volumes().stream()
-                    .filter(one -> one.stores(own.files().get()))
+                    .filter(one -> context.stores(one, own.files().get()))
                     .findFirst());
   }
 

@@ -12,6 +12,7 @@ import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeSnapshot;
+import ha.storage.host.DiskAccess;
 import ha.storage.host.DiskStream;
 import ha.storage.host.SeedFile;
 import ha.storage.host.StorageHost;
@@ -58,6 +59,7 @@ record ExportSteps(NodeStep run, ExportDetail export) {
     VolumeSnapshot snapshot = SnapshotFindings.taken(run.job());
     ManagedVolume volume = run.job().plan().volumes().getFirst();
     StorageHost host = run.service(StorageHost.class);
+    DiskAccess.awaitFiles(run, volume);
     long total = snapshot.disks().stream().mapToLong(VolumeSnapshot.SnapshotDisk::bytes).sum();
     AtomicLong done = new AtomicLong();
     for (VmDevice device : export.vm().stored()) {

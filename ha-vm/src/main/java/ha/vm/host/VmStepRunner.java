@@ -29,7 +29,6 @@ import ha.vm.image.CopyTarget;
 import ha.vm.image.EfiLoaders;
 import ha.vm.image.ImageTools;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +40,6 @@ public record VmStepRunner(StorageTools tools, NodeStep run) {
               run -> new VmStepRunner(new StorageTools(run.service(StorageHost.class)), run))
           .on(JobAction.VALIDATE_VM, VmStepRunner::validate)
           .on(JobAction.UNDEFINE_VM, VmStepRunner::undefine)
-          .on(JobAction.CHECK_CLOSED, s -> s.requireClosed(s.volume()))
           .on(JobAction.COPY_IMAGE, s -> s.copyImage(s.volume()))
           .on(JobAction.CREATE_FIRMWARE, s -> s.createFirmware(s.volume()))
           .on(
@@ -97,15 +95,6 @@ public record VmStepRunner(StorageTools tools, NodeStep run) {
     if (tools.query(LibvirtDriver.SYSTEM.persistentNames()).contains(name)) {
       tools.run(LibvirtDriver.SYSTEM.undefine(name));
     }
-  }
-
-  /** The cluster could not stop an open device, and would fence its node. */
-  private void requireClosed(ManagedVolume volume) throws IOException, InterruptedException {
-
-    StorageTools.await(
-        Duration.ofSeconds(15),
-        "the volume " + volume.name() + " is still open or mounted, so it was not deleted",
-        () -> DiskAccess.isClosed(tools, volume));
   }
 
   /** The image is checked again, because it may have been replaced since the job was planned. */

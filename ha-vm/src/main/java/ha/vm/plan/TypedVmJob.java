@@ -15,7 +15,6 @@ import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
-import ha.model.backup.BackupSubject;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
@@ -34,9 +33,9 @@ import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
-import ha.model.volume.VolumeFiles;
 import ha.storage.job.VolumeResources;
 import ha.storage.plan.DiskChanges;
+import ha.storage.plan.FileSystems;
 import ha.storage.plan.KnownVolumes;
 import ha.storage.plan.NewVolumes;
 import ha.storage.plan.Preflight;
@@ -138,10 +137,15 @@ final class TypedVmJob {
             : PlannedSeed.of(draft, volume, planner.record().orElseThrow(), vm);
     warnAboutGuest(vm, seed.isPresent());
     warnAboutUnnamedDisks(vm, volume);
-    warnAboutFiles(volume);
+    if (creates) {
+      draft.warnings.addAll(new FileSystems(preflight).warnings(volume));
+    }
     PlanBuilder job =
         new PlanBuilder(VmTarget.of(vm, deletedDisk).withSeed(seed))
             .on(nodes, JobAction.VALIDATE_VM);
+    if (creates && spec.existingVolume().isPresent()) {
+      job.add(new KnownVolumes(preflight).fileCheck(volume));
+    }
     if (creates && spec.flag("ssh-setup") && nodes.size() > 1) {
       job.add(SshSteps.between(volume));
     }
@@ -167,30 +171,6 @@ final class TypedVmJob {
           .plan(JobKind.CREATE_VM, volumes);
     }
     return changePlan(job, vm, volumes, start, deletedDisk);
-  }
-
-  private void warnAboutFiles(ManagedVolume volume) {
-    VolumeFiles files = volume.files().filter(_ -> creates).orElse(null);
-    if (files == null) {
-      return;
-    }
-    if (!files.hasReflinks()) {
-      draft.warnings.add(
-          "%s has no reflinks, so the VM must be stopped for a snapshot, a backup, a clone or an export."
-              .formatted(files.directory()));
-    }
-    context.record().volumes().stream()
-        .filter(whole -> whole.stores(files))
-        .filter(whole ->
-            context
-                .definitions()
-                .backup()
-                .filter(all -> all.includes(BackupSubject.of(whole)))
-                .isPresent())
-        .forEach(whole ->
-            draft.warnings.add(
-                "The backups of the volume %s contain this VM a second time. If that volume has no other data, add it to 'backup.exclude'."
-                    .formatted(whole.name())));
   }
 
   /** Version 1.1.0 could lose the record of a removed VM. */

@@ -392,13 +392,14 @@ public record VmRequests(JobContext context, Preflight preflight, JobDraft draft
       for (NodeName node : nodes) {
         preflight.host(node);
       }
-      if (!nodes.isEmpty()) {
+      if (!nodes.isEmpty() && !volume.hasFiles()) {
         job.add(new JobStep(JobAction.CHECK_CLOSED, volume.name(), nodes));
       }
       JobPlan removal = known.removal(volume);
       job.add(removal.steps());
       volumes.addAll(removal.volumes());
       yaml = new VolumeResources(context, volume).removedFrom(yaml);
+      known.remainingFiles(volume).ifPresent(draft.warnings::add);
       remainingBackups(volume).ifPresent(draft.warnings::add);
     }
     draft.check(yaml);

@@ -123,6 +123,7 @@ record XenConversion(Preflight preflight, JobDraft draft, ResourceId name) {
     if (holes > 0) {
       new FileSpace(draft, volume.files().orElseThrow()).check(plan, holes);
     }
+    draft.warnings.addAll(new FileSystems(preflight).warnings(volume));
     query(context().definitions(), name)
         .flatMap(XenGuestQuery::file)
         .ifPresent(file -> draft.warnings.add("The cluster will no longer read " + file + "."));

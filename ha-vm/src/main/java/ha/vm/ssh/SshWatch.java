@@ -332,8 +332,8 @@ public final class SshWatch {
               || !volume.complete()
               || volume.isSingle()
               || !volume.nodes().contains(self)
-              || volume.replicas().stream()
-                  .anyMatch(one -> links.newAddress(volume, one).isPresent())) {
+              || volume.nodes().stream()
+                  .anyMatch(node -> links.newAddress(volume, node).isPresent())) {
             return;
           }
           Map<NodeName, String> addresses = volume.addresses();

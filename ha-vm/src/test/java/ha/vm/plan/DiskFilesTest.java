@@ -25,15 +25,19 @@ import ha.api.job.VolumeRequest.RollBackSnapshot;
 import ha.api.job.VolumeRequest.VerifyVolume;
 import ha.host.domain.VmRenderer;
 import ha.model.ResourceId;
+import ha.model.Role;
 import ha.model.Score;
 import ha.model.definition.AgentRef;
 import ha.model.definition.Definitions;
 import ha.model.job.JobAction;
 import ha.model.job.JobState;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
 import ha.model.message.Coded;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Reason;
 import ha.model.volume.ManagedVolume;
+import ha.model.volume.VerifyState;
 import ha.model.volume.VolumeFiles;
 import ha.model.yaml.check.ResourceDependencies;
 import ha.storage.host.StorageTools;
@@ -257,6 +261,83 @@ final class DiskFilesTest {
     cluster.done(new RemoveVolume(volume));
     assertThat(cluster.files.paths()).isEmpty();
     assertThat(cluster.leader.record.vms()).isEmpty();
+  }
+
+  @Test
+  void aFileThatIsInUseIsNeitherDeletedNorGivenToAVm() throws Exception {
+    cluster.create("web", TWO_DISKS);
+    ManagedVolume volume = cluster.volume(WEB);
+    cluster.done(new RemoveVm(WEB, List.of()));
+    cluster
+        .hosts
+        .get(BOB)
+        .write("/sys/block/loop3/loop/backing_file", volume.disk(1).device() + "\n");
+
+    cluster.submit(new RemoveVolume(volume.name()));
+    assertThat(cluster.runUntil(JobAction.MEASURE_DISK).cause()).contains("still open");
+    assertThat(cluster.files.paths()).hasSize(2);
+
+    cluster.configure("mail", TWO_DISKS + ", volume: " + volume.name());
+    cluster.submit(new ApplyVm(new ResourceId("mail"), Optional.empty(), false));
+    assertThat(cluster.runUntil(JobAction.MEASURE_DISK).cause()).contains("still open");
+  }
+
+  @Test
+  void aVmCanBeRemovedFromADestroyedFileSystem() throws Exception {
+    cluster.create("web", TWO_DISKS);
+    cluster.stop(WEB);
+    cluster.stop(MOUNT);
+    cluster.hosts.values().forEach(host -> host.mount(Optional.empty()));
+    RemoveVm removal = new RemoveVm(WEB, List.of(cluster.volume(WEB).id()));
+    assertRefused(removal, VolumeError.VOLUME_NOT_READY, "no server has mounted /srv/xen");
+
+    var stop = new OperatorOverride.TargetRole(MOUNT, Role.STOPPED, Optional.empty());
+    cluster.leader.commit(
+        List.of(new LedgerEntry.OverrideSet(cluster.leader.now, stop, "root", "")));
+    assertThat(cluster.submit(removal).warnings())
+        .anyMatch(text -> text.contains("cannot delete the files"));
+    assertThat(cluster.runUntil(JobAction.MEASURE_DISK).state()).isEqualTo(JobState.DONE);
+    assertThat(cluster.leader.record.volumes()).isEmpty();
+  }
+
+  @Test
+  void aVolumeThatItsOwnerHasMountedStoresTheFiles() throws Exception {
+    cluster.create("web", TWO_DISKS);
+    ManagedVolume pool =
+        new ManagedVolume(
+            new ResourceId("pool"),
+            "id",
+            1,
+            1,
+            100,
+            7800,
+            List.of(),
+            Optional.empty(),
+            true,
+            VerifyState.NONE,
+            Optional.empty());
+    String drbd =
+        "  pool: {agent: drbd, with: {resource: pool}, promotable: {promoted-max: 2, notify:"
+            + " true}}\n";
+    cluster.leader.configure(
+        cluster.leader.yaml().replace("  images:\n", drbd + "  images:\n    depends-on: pool\n"));
+
+    assertThat(cluster.leader.context().stores(pool, cluster.volume(WEB).files().orElseThrow()))
+        .isTrue();
+  }
+
+  @Test
+  void aLargeFileIsAllocatedInPieces() throws Exception {
+    cluster = new FileCluster("gfs2", 4096 * MIB);
+    cluster.create("web", "disks: {root: {size: 2560M}}");
+
+    assertThat(cluster.hosts.get(ALICE).commands())
+        .filteredOn(call -> call.has("fallocate"))
+        .extracting(call -> String.join(" ", call.words().subList(1, call.words().size() - 1)))
+        .containsExactly(
+            "--keep-size --offset=0 --length=1073741824",
+            "--keep-size --offset=1073741824 --length=1073741824",
+            "--length=2684354560");
   }
 
   @Test

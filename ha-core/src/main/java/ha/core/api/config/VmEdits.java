@@ -6,13 +6,18 @@ import ha.api.ApplyRequest;
 import ha.api.PlanSummary;
 import ha.api.Refusal;
 import ha.api.VmErrors;
+import ha.api.VolumeError;
 import ha.core.api.view.ApiView;
 import ha.host.domain.TypedVms;
 import ha.jobs.JobLocks;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
+import ha.model.definition.MountedFileSystem;
+import ha.model.message.Fix;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFiles;
 import ha.vm.InvalidVmException;
 import ha.vm.VmChange;
 import ha.vm.VmPlanner;
@@ -51,6 +56,10 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
         requireSameVm(name, spec, view);
       }
     }
+    for (ManagedVolume volume : view.record().volumes()) {
+      requireSameMount(volume, next, view);
+    }
+
     // Such a command names its resource, and is not concerned with other VMs.
     boolean named = request.file().equals(ApplyRequest.EDITED);
     List<ApplyAnswer.VmPreview> previews = new ArrayList<>();
@@ -182,5 +191,30 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
                               .map(" with file-system: %s"::formatted)
                               .orElse(""))));
     }
+  }
+
+  /** The definitions of the VMs contain the paths of their files. */
+  private static void requireSameMount(ManagedVolume volume, Definitions next, ApiView view)
+      throws Refusal {
+    VolumeFiles place = volume.files().orElse(null);
+    if (place != null
+        && view.definitions()
+            .flatMap(now -> mountOf(place, now))
+            .filter(place::isMountedBy)
+            .isPresent()
+        && mountOf(place, next).filter(mount -> !place.isMountedBy(mount)).isPresent()) {
+      throw new Refusal(
+          VolumeError.VOLUME_IN_USE,
+          "the resource '%s' must keep its directory %s and its type %s, because the disks of '%s' are files there"
+              .formatted(place.mount(), place.directory(), place.type(), volume.name()),
+          Fix.advice("to move a VM to another file system, back it up and restore it there"));
+    }
+  }
+
+  private static Optional<MountedFileSystem> mountOf(VolumeFiles place, Definitions definitions) {
+    return definitions.primitives().stream()
+        .filter(resource -> resource.id().equals(place.mount()))
+        .findFirst()
+        .flatMap(MountedFileSystem::of);
   }
 }

@@ -24,10 +24,12 @@ import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
+import ha.model.volume.VolumeFiles;
 import ha.model.yaml.syntax.Finding;
 import ha.policy.Scheduler;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -168,5 +170,27 @@ final class RemovalPreviewTest extends HandlerScene {
 
   private static OperatorOverride stop(ResourceId id) {
     return new OperatorOverride.TargetRole(id, Role.STOPPED, Optional.empty());
+  }
+
+  @Test
+  void aMountWithDiskFilesKeepsItsDirectory() {
+    String yaml =
+        YAML
+            + "  images: {agent: filesystem, with: {device: /dev/sdc, directory: /srv/xen, type:"
+            + " ext4}}\n";
+    var place =
+        new VolumeFiles(
+            new ResourceId("images"), "/srv/xen", "ext4", new TreeMap<>(), new TreeMap<>());
+    ManagedVolume files = ManagedVolume.ofFile(new ResourceId("web-disk"), "id", 4096, place);
+    commit(new LedgerEntry.DefinitionsApplied(AT, yaml, "root", ""));
+    commit(new LedgerEntry.VolumeChanged(AT, files.name(), Optional.of(files)));
+    activeConfig = read(yaml);
+
+    var moved =
+        new ApplyRequest(
+            "f.yaml", yaml.replace("/srv/xen", "/srv/vms"), false, Optional.empty(), "");
+    assertThat(error(call(Endpoints.APPLY, "", Json.text(moved), leading())).message())
+        .contains("must keep its directory /srv/xen");
+    assertThat(preview("f.yaml", yaml.replace("/dev/sdc", "/dev/sdd")).plan().failures()).isEmpty();
   }
 }
