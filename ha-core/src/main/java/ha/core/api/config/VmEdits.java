@@ -56,9 +56,7 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
         requireSameVm(name, spec, view);
       }
     }
-    for (ManagedVolume volume : view.record().volumes()) {
-      requireSameMount(volume, next, view);
-    }
+    requireSameMounts(next, view);
 
     // Such a command names its resource, and is not concerned with other VMs.
     boolean named = request.file().equals(ApplyRequest.EDITED);
@@ -194,20 +192,21 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
   }
 
   /** The definitions of the VMs contain the paths of their files. */
-  private static void requireSameMount(ManagedVolume volume, Definitions next, ApiView view)
-      throws Refusal {
-    VolumeFiles place = volume.files().orElse(null);
-    if (place != null
-        && view.definitions()
-            .flatMap(now -> mountOf(place, now))
-            .filter(place::isMountedBy)
-            .isPresent()
-        && mountOf(place, next).filter(mount -> !place.isMountedBy(mount)).isPresent()) {
-      throw new Refusal(
-          VolumeError.VOLUME_IN_USE,
-          "the resource '%s' must keep its directory %s and its type %s, because the disks of '%s' are files there"
-              .formatted(place.mount(), place.directory(), place.type(), volume.name()),
-          Fix.advice("to move a VM to another file system, back it up and restore it there"));
+  private static void requireSameMounts(Definitions next, ApiView view) throws Refusal {
+    for (ManagedVolume volume : view.record().volumes()) {
+      VolumeFiles place = volume.files().orElse(null);
+      if (place != null
+          && view.definitions()
+              .flatMap(now -> mountOf(place, now))
+              .filter(place::isMountedBy)
+              .isPresent()
+          && mountOf(place, next).filter(mount -> !place.isMountedBy(mount)).isPresent()) {
+        throw new Refusal(
+            VolumeError.VOLUME_IN_USE,
+            "the resource '%s' must keep its directory %s and its type %s, because the disks of '%s' are files there"
+                .formatted(place.mount(), place.directory(), place.type(), volume.name()),
+            Fix.advice("to move a VM to another file system, back it up and restore it there"));
+      }
     }
   }
 
