@@ -88,6 +88,7 @@ def boot_fresh_hosts(lab: Lab, xen: bool = True) -> None:
         node.start_bmc()
     lab.boot()
     lab.together(lambda node: node.must("rm /etc/drbd.d/r0.res /etc/ocfs2/cluster.conf /etc/sysctl.d/ha.conf"))
+    lab.together(lambda node: node.must("systemctl start ssh", TIMEOUT))  # A host answers the lab before its SSH server listens.
 
 
 def repeat_if_busy(run: Run, command: Callable[[], Result]) -> Result:
