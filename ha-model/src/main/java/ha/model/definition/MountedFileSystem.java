@@ -2,6 +2,7 @@ package ha.model.definition;
 
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.volume.VolumeFileSystem;
+import ha.model.volume.VolumeFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,11 @@ public record MountedFileSystem(
   /** Whether this is a bind mount. */
   public boolean showsDirectory() {
     return options.contains("bind") || options.contains("rbind");
+  }
+
+  /** Whether this mounts the files where their VMs expect them. */
+  public boolean provides(VolumeFiles files) {
+    return directory.equals(files.directory()) && type.equals(files.type());
   }
 
   /** Whether several nodes may write it at once. */

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.definition.MountedFileSystem;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -35,10 +34,6 @@ public record VolumeFiles(
 
   public boolean isOnAllNodes() {
     return VolumeFileSystem.isClusterType(type);
-  }
-
-  public boolean isMountedBy(MountedFileSystem resource) {
-    return resource.directory().equals(directory) && resource.type().equals(type);
   }
 
   public VolumeFiles withAddress(NodeName node, String address) {

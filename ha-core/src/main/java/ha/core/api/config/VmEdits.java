@@ -198,9 +198,9 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
       if (place != null
           && view.definitions()
               .flatMap(now -> mountOf(place, now))
-              .filter(place::isMountedBy)
+              .filter(mount -> mount.provides(place))
               .isPresent()
-          && mountOf(place, next).filter(mount -> !place.isMountedBy(mount)).isPresent()) {
+          && mountOf(place, next).filter(mount -> !mount.provides(place)).isPresent()) {
         throw new Refusal(
             VolumeError.VOLUME_IN_USE,
             "the resource '%s' must keep its directory %s and its type %s, because the disks of '%s' are files there"
