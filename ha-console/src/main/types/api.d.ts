@@ -340,6 +340,8 @@ type VmDetails = {
   pending: string[];
 };
 
+type VmChoices = { servers: ServerChoices[]; fileSystems: string[] };
+
 type ServerChoices = {
   node: string;
   hypervisor: string | null;
@@ -430,7 +432,7 @@ type Answers = {
     vms?: { name: string; spec: { values: Record<string, string> } }[];
   };
   "vms/details": VmDetails;
-  "vms/choices": { servers: ServerChoices[] };
+  "vms/choices": VmChoices;
   backups: { backups: StoredBackup[] };
   "backups/manifest": { manifest: object };
   "jobs/actions": { actions: { action: string; text: string; onOneNode: boolean }[] };

@@ -419,7 +419,7 @@ public final class Endpoints {
           "/v1/vms/choices",
           Queries.All.class,
           VmChoices.class,
-          "the hypervisor, bridges and volume groups of each online server");
+          "the hypervisors, bridges, volume groups and file systems for a new VM");
 
   public static final Endpoint<OfGuest, GuestReport> NODE_GUEST =
       get(

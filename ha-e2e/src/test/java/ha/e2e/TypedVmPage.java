@@ -26,7 +26,7 @@ record TypedVmPage(Browser browser) {
           settings: [setting("memory", "4G", "2GiB", "memory of the guest"), setting("cpus", null, "2", "CPUs"),
             setting("discard", null, "false", "pass TRIM", ["true", "false"]), setting("iso", "debian.iso", "", "")],
           pending: ["memory: 2G -> 4G"] },
-        "vms/choices": { servers: [server("alice"), server("bob")] },
+        "vms/choices": { servers: [server("alice"), server("bob")], fileSystems: ["images-fs"] },
         "managed-volumes": { vms: [{ name: "guest", spec: { values: { "cloud-init.address": "192.0.2.50/24" } } }],
           volumes: [{ name: "guest-disk", id: subject.source, replicas: [{ node: "alice" }, { node: "bob" }],
             snapshots: [{ spec: { id: "1", name: "before-upgrade", nodes: ["alice", "bob"] }, created: at, consistency: "FROZEN" }] }] },
@@ -35,6 +35,7 @@ record TypedVmPage(Browser browser) {
           { name: "debian.qcow2", format: "qcow2", bytes: 2 ** 28 }] },
       };
       window.fetch = async (path, how) => {
+        window.sent = how?.body ?? window.sent;
         const answer = answers[path.replace("/v1/", "").split("?")[0]];
         return answer ? Response.json(answer) : realFetch(path, how);
       };
@@ -43,15 +44,19 @@ record TypedVmPage(Browser browser) {
   void check() {
     browser.go("vms");
     browser.run(FACTS);
-    browser.click("Create");
-    browser.fill("Name", "guest");
-    browser.choose("Image or ISO", "debian.qcow2");
-    browser.fill("Public SSH keys", "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI" + "A".repeat(43));
-    browser.fill("IP address", "192.0.2.50");
+    fillInNewVm();
     browser.awaitText("dialog select", "vg0 (512 GiB free)");
     assertThat(browser.barriers()).isEmpty();
     browser.photographAtBothWidths("console-vm-create");
     expectRefusal();
+
+    fillInNewVm();
+    browser.choose("Storage", "Files on images-fs");
+    browser.await(
+        "no volume group is offered",
+        "!document.querySelector('dialog').textContent.includes('vg0')");
+    expectRefusal();
+    browser.await("the request names the file system", "window.sent.includes('images-fs')");
 
     browser.go("resource/guest");
     browser.awaitText("dd", "4 GiB memory · 2 CPUs · 240 GiB disk");
@@ -73,6 +78,14 @@ record TypedVmPage(Browser browser) {
     submit("Set up SSH");
     browser.run("window.fetch = realFetch");
     browser.go("vms");
+  }
+
+  private void fillInNewVm() {
+    browser.click("Create");
+    browser.fill("Name", "guest");
+    browser.choose("Image or ISO", "debian.qcow2");
+    browser.fill("Public SSH keys", "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI" + "A".repeat(43));
+    browser.fill("IP address", "192.0.2.50");
   }
 
   private void submit(String button, String... labelsAndTexts) {

@@ -110,10 +110,15 @@ public interface VmMessages {
       Optional<Long> receivedBytes,
       Optional<Long> sentBytes) {}
 
-  /** The online servers, with the resources that a new VM can use. */
-  record VmChoices(List<ServerChoices> servers) {
+  /**
+   * The online servers, with the resources that a new VM can use.
+   *
+   * @param fileSystems the resources that mount a cluster file system
+   */
+  record VmChoices(List<ServerChoices> servers, List<ResourceId> fileSystems) {
     public VmChoices {
       servers = List.copyOf(servers);
+      fileSystems = List.copyOf(fileSystems);
     }
   }
 

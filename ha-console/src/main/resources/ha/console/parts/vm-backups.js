@@ -12,7 +12,7 @@ import { jobButton } from "./job-dialog.js";
 import { JobForm } from "./job-form.js";
 import { isActive } from "./jobs.js";
 import { answered, nothing } from "./panel.js";
-import { commonBridges, commonVolumeGroups, useServers, whenListed } from "./vm-choices.js";
+import { commonBridges, commonVolumeGroups, useChoices, whenListed } from "./vm-choices.js";
 
 /** @typedef {import("./fields.js").Option} Option */
 
@@ -130,7 +130,7 @@ function RestoreForm({ backups, vm, onStarted }) {
     options.unshift(["", "Choose a backup"]);
   const id = chosen(values.id, options);
   const described = useOnce(async () => (id ? get("backups/manifest", { id }) : undefined), id);
-  const servers = useServers().answer ?? [];
+  const servers = useChoices().answer?.servers ?? [];
   const common = { backup: id, manifest: described.answer?.manifest };
   const waiting =
     !described.answer &&

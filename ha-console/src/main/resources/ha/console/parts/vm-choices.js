@@ -9,7 +9,7 @@ import { answered } from "./panel.js";
 
 /** @typedef {import("./fields.js").Option} Option */
 
-export const useServers = () => useOnce(() => get("vms/choices").then(({ servers }) => servers));
+export const useChoices = () => useOnce(() => get("vms/choices"));
 
 /**
  * A form, as soon as its lists have arrived.

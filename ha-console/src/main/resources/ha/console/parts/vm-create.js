@@ -12,7 +12,7 @@ import {
   commonVolumeGroups,
   imageOptions,
   isIso,
-  useServers,
+  useChoices,
   whenListed,
 } from "./vm-choices.js";
 
@@ -31,6 +31,7 @@ const DEFAULTS = {
   disk: "20",
   first: "",
   second: "",
+  fileSystem: "",
   group: "",
   blankDisk: "",
   bridge: "",
@@ -66,15 +67,16 @@ const words = (/** @type {string} */ text) => text.split(/[\s,]+/).filter(Boolea
 
 /** @param {{ onStarted: () => void }} props */
 export function CreateVm({ onStarted }) {
-  return whenListed(useServers(), (servers) => h(CreateForm, { servers, onStarted }));
+  return whenListed(useChoices(), (choices) => h(CreateForm, { choices, onStarted }));
 }
 
-/** @param {{ servers: ServerChoices[], onStarted: () => void }} props */
-function CreateForm({ servers, onStarted }) {
+/** @param {{ choices: VmChoices, onStarted: () => void }} props */
+function CreateForm({ choices, onStarted }) {
+  const { servers } = choices;
   const form = useFields(DEFAULTS);
   const { values, text, list, check } = form;
   const source = useSource(form, servers);
-  const place = placement(form, servers);
+  const place = placement(form, choices);
   const login = source.request.image && firstBoot(form);
   const xen = (values.hypervisor || servers[0]?.hypervisor) === "XEN";
   const request = {
@@ -184,8 +186,8 @@ function useSource({ values, set, text, list }, servers) {
   };
 }
 
-/** The nodes, their storage and their network. @param {Fields} form @param {ServerChoices[]} servers */
-function placement({ values, text, list }, servers) {
+/** The nodes, their storage and their network. @param {Fields} form @param {VmChoices} choices */
+function placement({ values, text, list }, { servers, fileSystems }) {
   const all = servers.map(({ node }) => node);
   const first = chosen(values.first, all);
   const others = all.filter((node) => node !== first);
@@ -198,7 +200,7 @@ function placement({ values, text, list }, servers) {
   const ownGroups = !common.length && hasGroups ? [["", "The one on each node"]] : [];
   /** @type {Option[]} */
   const groups = [...common, ...ownGroups, [BLANK_DISK, "A new one on a blank disk"]];
-  const group = chosen(values.group, groups);
+  const group = values.fileSystem ? "" : chosen(values.group, groups);
   const blank = group === BLANK_DISK;
   const disk = values.blankDisk.trim();
   return {
@@ -207,6 +209,7 @@ function placement({ values, text, list }, servers) {
         nodes: all.length > 2 ? pair : [],
         volumeGroup: (!blank && group) || undefined,
         disks: blank ? { "*": disk } : {},
+        fileSystem: values.fileSystem || undefined,
       },
       bridge: chosen(values.bridge, bridges) || undefined,
     },
@@ -214,8 +217,13 @@ function placement({ values, text, list }, servers) {
     fields: [
       all.length > 2 &&
         row(list("First node", "first", all), list("Second node", "second", others)),
+      fileSystems.length > 0 &&
+        list("Storage", "fileSystem", [
+          ["", "A volume of its own"],
+          ...fileSystems.map((name) => /** @type {Option} */ ([name, `Files on ${name}`])),
+        ]),
       row(
-        list("Volume group", "group", groups),
+        !values.fileSystem && list("Volume group", "group", groups),
         list("Bridge", "bridge", bridges.length ? bridges : [["", "None on both nodes"]]),
       ),
       blank && text(hinted("Blank disk", "It must have this path on both nodes."), "blankDisk"),

@@ -9,7 +9,7 @@ import { ImageUpload, listImages } from "./image-upload.js";
 import { jobButton } from "./job-dialog.js";
 import { changeVm, JobForm } from "./job-form.js";
 import { nothing } from "./panel.js";
-import { commonBridges, imageOptions, isIso, useServers, whenListed } from "./vm-choices.js";
+import { commonBridges, imageOptions, isIso, useChoices, whenListed } from "./vm-choices.js";
 
 /** @typedef {{ vm: VmFacts, onStarted: () => void }} FormProps */
 
@@ -181,7 +181,7 @@ function NetworkForm({ vm, name: existing, bridge, onStarted }) {
   const { values, text, list } = useFields({ name: "", bridge: bridge ?? "", mac: "" });
   const name = existing ?? values.name.trim();
   const nodes = vm.volumes.flatMap(({ replicas }) => replicas.map(({ node }) => node));
-  return whenListed(useServers(), (servers) => {
+  return whenListed(useChoices(), ({ servers }) => {
     const bridges = commonBridges(servers.filter(({ node }) => nodes.includes(node)));
     return h(JobForm, {
       fields: [

@@ -11,6 +11,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.backup.BackupSubject;
+import ha.model.definition.Definitions;
 import ha.model.definition.MountedFileSystem;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
@@ -26,6 +27,14 @@ import java.util.stream.Stream;
 /** Finds the file system for the disk files of a VM, and the nodes that have mounted it. */
 public record FileSystems(Preflight preflight) {
 
+  /** The resources that mount a cluster file system. */
+  public static List<ResourceId> shared(Definitions definitions) {
+    return mounts(definitions)
+        .filter(MountedFileSystem::ofCluster)
+        .map(one -> one.resource().id())
+        .toList();
+  }
+
   /** The place that a request names. */
   public VolumeFiles forNewDisks(StorageTarget target) throws Refusal {
     ResourceId name = target.fileSystem().orElseThrow();
@@ -36,7 +45,7 @@ public record FileSystems(Preflight preflight) {
     }
     ResourceId resource = volume(name).map(ManagedVolume::mountResource).orElse(name);
     MountedFileSystem mount =
-        mounts()
+        mounts(preflight.context().definitions())
             .filter(one -> one.resource().id().equals(resource) && one.ofCluster())
             .findFirst()
             .orElseThrow(() -> notShared(name));
@@ -46,7 +55,7 @@ public record FileSystems(Preflight preflight) {
   /** The place of existing files, on any file system that the cluster mounts. */
   public VolumeFiles containing(String path) throws Refusal {
     MountedFileSystem mount =
-        mounts()
+        mounts(preflight.context().definitions())
             .filter(one -> one.disk().isPresent() && path.startsWith(one.directory() + "/"))
             .max(Comparator.comparing(one -> one.directory().length()))
             .orElseThrow(() ->
@@ -164,14 +173,13 @@ public record FileSystems(Preflight preflight) {
         .findFirst();
   }
 
-  private Stream<MountedFileSystem> mounts() {
-    return preflight.context().definitions().primitives().stream()
+  private static Stream<MountedFileSystem> mounts(Definitions definitions) {
+    return definitions.primitives().stream()
         .flatMap(resource -> MountedFileSystem.of(resource).stream());
   }
 
   private Refusal notShared(ResourceId name) {
-    List<ResourceId> known =
-        mounts().filter(MountedFileSystem::ofCluster).map(one -> one.resource().id()).toList();
+    List<ResourceId> known = shared(preflight.context().definitions());
     return Refusal.invalid(
         "'" + name + "' is not an OCFS2 or GFS2 file system that the cluster mounts",
         known.isEmpty()

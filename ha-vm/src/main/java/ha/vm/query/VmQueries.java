@@ -26,6 +26,7 @@ import ha.model.definition.Definitions;
 import ha.model.message.Fix;
 import ha.model.vm.NetworkBridges;
 import ha.storage.host.StorageHost;
+import ha.storage.plan.FileSystems;
 import ha.vm.host.GuestInspector;
 import java.io.IOException;
 import java.util.List;
@@ -111,7 +112,9 @@ public final class VmQueries {
                 node,
                 new ServerChoices(
                     node, Optional.empty(), List.of(), List.of(), Optional.of(error.message()))));
-    return new VmChoices(List.copyOf(servers.values()));
+    return new VmChoices(
+        List.copyOf(servers.values()),
+        definitions.get().map(FileSystems::shared).orElse(List.of()));
   }
 
   private static ServerChoices server(HostInventory inventory) {

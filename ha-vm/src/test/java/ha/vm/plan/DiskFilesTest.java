@@ -42,6 +42,7 @@ import ha.model.volume.VolumeFiles;
 import ha.model.yaml.check.ResourceDependencies;
 import ha.storage.host.StorageTools;
 import ha.storage.job.ManagedVolumeProblems;
+import ha.storage.plan.FileSystems;
 import ha.vm.feature.VmFeature;
 import ha.vm.simulated.SimulatedDomain;
 import ha.vm.snapshot.FileSystemWatch;
@@ -73,6 +74,13 @@ final class DiskFilesTest {
     assertThat(new ResourceDependencies(definitions).dependsOn(WEB, MOUNT)).isTrue();
     assertThat(cluster.leader.context().defines(volume.name())).isFalse();
     assertThat(volume.migrationHosts()).isEqualTo("alice=192.168.9.1 bob=192.168.9.2");
+  }
+
+  @Test
+  void onlyAClusterFileSystemIsOfferedForNewVms() throws Exception {
+    assertThat(FileSystems.shared(cluster.leader.context().definitions())).containsExactly(MOUNT);
+    cluster = new FileCluster("ext4", 100 * MIB);
+    assertThat(FileSystems.shared(cluster.leader.context().definitions())).isEmpty();
   }
 
   @Test
