@@ -126,7 +126,7 @@ public record JobContext(
     return record.overrides().stream()
         .anyMatch(fact ->
             fact.override() instanceof OperatorOverride.TargetRole stop
-                && stop.resource().equals(resource)
+                && definitions.whole(stop.resource()).equals(definitions.whole(resource))
                 && stop.role() == Role.STOPPED
                 && stop.expires().isEmpty());
   }

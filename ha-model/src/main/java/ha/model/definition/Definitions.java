@@ -128,6 +128,15 @@ public record Definitions(
         constraints.stream().flatMap(c -> c.rules().stream()).map(ScoredRule::rule));
   }
 
+  /** Maps a clone's child to the clone, because users treat both as one resource. */
+  public ResourceId whole(ResourceId id) {
+    return resources.values().stream()
+        .filter(top -> top instanceof ResourceDefinition.Clone c && c.child().id().equals(id))
+        .map(ResourceDefinition::id)
+        .findFirst()
+        .orElse(id);
+  }
+
   /** The resources that have this tag or use this template. Empty for other names. */
   public List<ResourceId> meantBy(ResourceId name) {
     List<ResourceId> tagged = tags.get(name.value()); // A fast path for the frequent case.

@@ -218,7 +218,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   private ToCommit maintenance(Order.MaintenanceOrder o) throws Refusal {
     String verb = o.on() ? " is entering maintenance mode" : " is leaving maintenance mode";
     if (o.resource().isPresent()) {
-      ResourceId id = resource(whole(o.resource().get())).id();
+      ResourceId id = resource(definitions.whole(o.resource().get())).id();
       return toggle(new OperatorOverride.Unmanaged(id, o.until()), o.on(), o.reason(), id + verb);
     }
     if (o.node().isPresent()) {
@@ -253,7 +253,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       // It would otherwise apply to the next resource with this name.
       return lift(stop, o.reason(), "cleared the override of the removed " + o.resource(), "");
     }
-    ResourceDefinition resource = resource(whole(o.resource()));
+    ResourceDefinition resource = resource(definitions.whole(o.resource()));
     ResourceId id = resource.id();
     GuestRequests guest = new GuestRequests(situation, resource, author);
     List<LedgerEntry> entries = new ArrayList<>();
@@ -463,14 +463,5 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         code,
         "there is no " + kind + " '" + name + "'",
         Fix.advice("use one of: " + Phrases.list(known)));
-  }
-
-  /** Maps a clone's child to the clone, because users treat both as one resource. */
-  private ResourceId whole(ResourceId id) {
-    return definitions.resources().values().stream()
-        .filter(top -> top instanceof ResourceDefinition.Clone c && c.child().id().equals(id))
-        .map(ResourceDefinition::id)
-        .findFirst()
-        .orElse(id);
   }
 }
