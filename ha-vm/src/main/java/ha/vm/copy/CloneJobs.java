@@ -32,6 +32,7 @@ import ha.model.volume.VolumeFiles;
 import ha.model.volume.VolumeSnapshot;
 import ha.storage.host.DiskAccess;
 import ha.storage.host.DiskStream;
+import ha.storage.host.NewDiskWriter;
 import ha.storage.host.StorageHost;
 import ha.storage.plan.DiskChanges;
 import ha.storage.plan.KnownVolumes;

@@ -1,4 +1,4 @@
-package ha.vm.copy;
+package ha.storage.host;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,8 +1,5 @@
-package ha.vm.copy;
+package ha.storage.host;
 
-import ha.storage.host.DiskFile;
-import ha.storage.host.StorageHost;
-import ha.storage.host.StorageTools;
 import ha.storage.host.StorageTools.StorageTask;
 import java.io.IOException;
 import java.io.InputStream;
