@@ -5,15 +5,17 @@ from stack.lab import SLOWDOWN
 from stack.machine import LabError
 from stack.scenarios import running, scenario, writes
 from stack.two_disks import hactl
-from stack.xen_tutorial import LONG_TIMEOUT, VM, Run
+from stack.xen_tutorial import LONG_TIMEOUT, TIMEOUT, VM, Run
 
 
 def xen_convert(run: Run) -> None:
-    """A VM with a handwritten definition is converted, snapshotted and migrated without a restart. Then it boots as a typed VM."""
+    """A VM with a handwritten definition is converted, gets a disk and a snapshot, and migrates without a restart. Then it boots as a typed VM."""
     lab = run.lab
     running(run)
     boot = records.latest(VM).boot
     hactl(run, lab.bob, f"vm convert {VM} --yes")
+    hactl(run, lab.bob, f"vm disk add {VM} data --size 16M --yes")
+    lab.bob.must(f"xl list --long {VM} | grep xvdb", TIMEOUT)
     hactl(run, lab.bob, f"vm snapshot create {VM} converted")
     hactl(run, lab.bob, f"migrate {VM} --to alice --yes --timeout {LONG_TIMEOUT}")
     lab.wait(f"{VM} writes on alice", lambda: writes(VM, "alice"), 120 * SLOWDOWN)

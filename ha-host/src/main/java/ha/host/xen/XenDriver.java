@@ -14,6 +14,7 @@ import ha.model.vm.VmRecord;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The commands of {@code xl} and XenStore. A domain is given by its name or ID. */
@@ -69,8 +70,12 @@ public final class XenDriver implements HypervisorDriver {
 
   @Override
   public ToolQuery<Boolean> isActive(VmRecord vm) {
-    return domains()
-        .map(all -> all.stream().anyMatch(domain -> domain.uuid().equals(Optional.of(vm.uuid()))));
+    // A converted VM gets a random UUID at each start.
+    Predicate<Domain> isOurs =
+        vm.platform().randomUuid().isPresent()
+            ? domain -> domain.name().equals(vm.name().value())
+            : domain -> domain.uuid().equals(Optional.of(vm.uuid()));
+    return domains().map(all -> all.stream().anyMatch(isOurs));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package ha.vm.plan;
 
+import static ha.jobs.TestLeader.ALICE;
 import static ha.jobs.TestLeader.BOB;
 import static ha.vm.plan.FileCluster.MIB;
 import static ha.vm.plan.FileCluster.WEB;
@@ -15,6 +16,7 @@ import ha.api.job.VolumeRequest.CreateSnapshot;
 import ha.api.job.VolumeRequest.RemoveVm;
 import ha.host.domain.RunningVm;
 import ha.host.domain.VmRenderer;
+import ha.host.xen.XenDriver;
 import ha.jobs.TestLeader;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.ResourceDefinition.Primitive;
@@ -24,6 +26,7 @@ import ha.model.snapshot.GuestDigest;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.vm.XlSettings;
+import ha.storage.host.StorageTools;
 import ha.vm.VmCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,6 +123,16 @@ final class XenConversionTest {
         .map(one ->
             one.name() + " " + one.interval() + " " + AttributeSet.withoutRule(one.options()))
         .toList();
+  }
+
+  @Test
+  void theGuestOfAConvertedVmIsFoundWithoutItsUuid() throws Exception {
+    useExample("two-node-xen.yaml", DEFINITION);
+    cluster.done(new ConvertVm(WEB));
+
+    var query = XenDriver.XL.isActive(cluster.leader.record.vm(WEB).orElseThrow());
+    assertThat(new StorageTools(cluster.hosts.get(BOB)).query(query)).isTrue();
+    assertThat(new StorageTools(cluster.hosts.get(ALICE)).query(query)).isFalse();
   }
 
   @Test
