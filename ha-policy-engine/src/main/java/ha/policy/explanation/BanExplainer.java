@@ -251,6 +251,14 @@ final class BanExplainer {
 
   private Cause elsewhere(Reason reason, ResourceId other, NodeName node) {
     String where = placeOf(other).map(n -> " on " + n).orElse(" on another node");
+    if (known.decisions(other.value()).stream().anyMatch(d -> d.to().equals(Optional.of(node)))) {
+      return plain(
+          reason,
+          "only another instance can run with the instance of "
+              + other
+              + " on that node"
+              + cited(reason));
+    }
     boolean must = PlanFacts.score(reason).isMinusInfinite();
     return plain(
         reason,
