@@ -111,7 +111,7 @@ public enum JobAction {
   DISCARD_CONFIGURATION(
       "stop the unused volume %s, and delete its DRBD configuration", Trait.PLAIN),
   DISCARD_LOGICAL_VOLUME("delete the unused logical volume of %s", Trait.PLAIN),
-  FORGET("release the DRBD minor and the port of %s", Trait.PLAIN),
+  FORGET("remove %s from the cluster state", Trait.PLAIN),
 
   FILL_FROM_BACKUP("copy the backup to %s, and verify its checksum", Trait.INTERRUPTIBLE),
   CHECK_BACKUP("verify the checksums of the backup, before %s is changed", Trait.FAILS_IF_OFF),

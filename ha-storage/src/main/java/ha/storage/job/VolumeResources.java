@@ -15,6 +15,7 @@ import ha.model.definition.DrbdVolumes;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.message.Fix;
+import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.model.yaml.ResourceEntry;
@@ -115,9 +116,19 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
     if (!users.isEmpty()) {
       throw new Refusal(
           VolumeError.VOLUME_IN_USE,
-          "the volume '" + volume.name() + "' is still used by " + Phrases.all(users),
-          Fix.hactl(volume.hasFiles() ? "vm" : "resource", "remove", users.getFirst()));
+          "the volume '" + volume.name() + "' is still used by " + Phrases.list(users),
+          removalOf(users.getFirst()));
     }
+  }
+
+  private Fix removalOf(ResourceId user) {
+    VmSpec vm = context.definitions().vms().get(user);
+    if (vm == null || vm.fileSystem().isEmpty()) {
+      return Fix.hactl("resource", "remove", user);
+    }
+    return volume.hasFiles()
+        ? Fix.hactl("vm", "remove", user)
+        : Fix.hactl("vm", "remove", user, "--delete-disks");
   }
 
   /** Refuses while another resource needs the volume. */

@@ -58,6 +58,7 @@ public record FileSpace(JobDraft draft, VolumeFiles place) {
     long own = claim(plan, plan.steps()) + further;
     if (own > available) {
       throw full(
+          own - available,
           "%s has %s available, but the job needs %s"
                   .formatted(place.directory(), rounded(available), rounded(own))
               + (plan.snapshot().isPresent() && place.hasReflinks()
@@ -96,7 +97,7 @@ public record FileSpace(JobDraft draft, VolumeFiles place) {
         "%s will have %s available, but the backups need %s for their snapshots"
             .formatted(place.directory(), rounded(left), rounded(needed));
     if (plan.detail(RestoreDetail.class).isEmpty() && plan.kind() != JobKind.CONVERT_VM) {
-      throw full(text, Fix.advice("add the largest VM to 'backup.exclude'"));
+      throw full(needed - left, text, Fix.advice("add the largest VM to 'backup.exclude'"));
     }
     draft.warnings.add("The directory " + text + ".");
   }
@@ -185,11 +186,13 @@ public record FileSpace(JobDraft draft, VolumeFiles place) {
                 Fix.hactl("explain", place.mount())));
   }
 
-  private Refusal full(String message, Fix... more) {
+  private Refusal full(long missing, String message, Fix... more) {
+    // The spare share and the metadata grow too.
+    String size = "+" + Math.ceilDiv(missing + missing / 10, 1L << 30) + "G";
     Stream<Fix> growth =
         context().record().volumes().stream()
             .filter(volume -> context().stores(volume, place))
-            .map(volume -> Fix.hactl("volume", "grow", volume.name(), "--size", "+SIZE"));
+            .map(volume -> Fix.hactl("volume", "grow", volume.name(), "--size", size));
     return new Refusal(
         VolumeError.FILE_SYSTEM_FULL,
         message,

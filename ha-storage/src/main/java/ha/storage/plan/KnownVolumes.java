@@ -120,7 +120,9 @@ public record KnownVolumes(Preflight preflight) {
           "the volume '%s' stores the disks of VMs: %s"
               .formatted(volume.name(), Phrases.few(stored, 5, ", ")),
           Fix.advice(
-              "restore or remove each of these VMs instead; hactl volume list shows their disks"));
+              "restore each VM from its own backup, or delete it with hactl vm remove VM"
+                  + " --delete-disks; delete the disks of a removed VM with hactl volume remove"
+                  + " NAME"));
     }
   }
 

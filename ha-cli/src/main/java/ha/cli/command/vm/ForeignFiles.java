@@ -14,6 +14,9 @@ final class ForeignFiles {
           "vmx",
               "this is the configuration of a VMware VM; export the VM as an OVA, or run: hactl vm"
                   + " create NAME --image NAME-flat.vmdk --format raw --no-cloud-init",
+          "xml",
+              "this may be the definition of a libvirt VM, such as one from hactl vm export; use"
+                  + " its disks with hactl vm create --image",
           "vma",
               "this is a Proxmox backup; on Proxmox, decompress it and run 'vma extract FILE"
                   + " DIRECTORY', and then use its raw disks with hactl vm create --image",
