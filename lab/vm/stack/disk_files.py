@@ -16,7 +16,7 @@ from stack.vm_tutorial import init_and_join, set_timing
 from stack.volume_faults import PATIENCE
 from stack.xen_tutorial import RECORDS_OFFSET, TIMEOUT, VM, Run
 
-SCENARIOS = ("files-setup", "files-snapshots", "files-backups", "files-faults", "files-removal")
+SCENARIOS = ("files-setup", "files-snapshots", "files-backups", "files-faults", "files-replaced", "files-removal", "files-recovery")
 PACKAGES = "ocfs2"  # The directory of ocfs2-tools.
 DIRECTORY = "/srv/images"
 
@@ -191,17 +191,42 @@ def faults(run: Run) -> None:
     check_records(run)
 
 
+def replaced(run: Run) -> None:
+    """The other host replaces a running VM's file with a copy. No write is lost, and a rollback recreates a deleted file."""
+    lab = run.lab
+    host, other = hosts(run)
+    path = disks(run)[1]
+    boot = records.latest(VM).boot
+    other.must(f"mv {path} {path}.old && cp {path}.old {path}", PATIENCE)
+    for words in (f"migrate {VM} --to {other.name} --yes --timeout 10min", f"vm snapshot create {VM} stale"):
+        status, output = lab.ask(host, words, TIMEOUT)
+        if status == 0 or "moved or replaced" not in " ".join(output.split()):
+            raise LabError(f"hactl {words} has not failed because of the file: {output}")
+    lab.wait("the status reports it", lambda: "disk-file-replaced" in str(lab.status(other)), PATIENCE, pause=5)
+    other.must(f"mv {path}.old {path}")
+    lab.wait("the report is gone", lambda: "disk-file-replaced" not in str(lab.status(other)), PATIENCE, pause=5)
+    if records.latest(VM).boot != boot:
+        raise LabError("the guest has restarted")
+    check_records(run)
+    saved = take_snapshot(run, "monday")
+    host.must(f"rm {path}")
+    hactl(run, host, f"vm snapshot rollback {VM} monday --confirm {VM}")
+    if not saved[1].items() <= read_records(other, path).items():
+        raise LabError(f"{path} differs from its snapshot after the rollback")
+    hactl(run, host, f"vm snapshot remove {VM} monday --yes")
+    two_disks.await_writes(run)
+
+
 def removal(run: Run) -> None:
-    """A nearly full file system is reported, and refuses a snapshot. After the VMs' removal, it is empty and consistent."""
+    """A nearly full file system is reported, and refuses a snapshot. After a VM's removal, it is consistent."""
     lab = run.lab
     lab.alice.must(f"fallocate -l $(($(df -B1 --output=avail {DIRECTORY} | tail -1) - (250 << 20))) {DIRECTORY}/filler")
     expect_refusal(run, f"vm snapshot create {VM} large", "file-system-full")
     lab.wait("the status warns", lambda: "file-system-low" in str(lab.status(lab.bob)), PATIENCE, pause=5)
     lab.alice.must(f"rm {DIRECTORY}/filler")
     check_records(run)
-    for vm in (VM, "mail"):
-        hactl(run, lab.alice, f"vm remove {vm} --delete-disks --confirm {vm}")
-    lab.bob.must(f"test $(ls {DIRECTORY}) = lost+found")
+    hactl(run, lab.alice, "vm remove mail --delete-disks --confirm mail")
+    lab.bob.must(f"! ls {DIRECTORY} | grep -v -e lost+found -e ^{VM}-disk")
     hactl(run, lab.alice, "stop images-fs --yes --timeout 10min")
     for node in lab.each():
         image = SHARE / "replica.raw"
@@ -212,5 +237,21 @@ def removal(run: Run) -> None:
             raise LabError(f"the file system on {node.name} is damaged: {result.stdout[-1000:]}{result.stderr}")
 
 
-for label, action in zip(SCENARIOS, (set_up, snapshots, backups, faults, removal), strict=True):
+def recovery(run: Run) -> None:
+    """The manual's steps for a destroyed file system restore a VM on a new one."""
+    lab = run.lab
+    hactl(run, lab.alice, "stop images-fs --yes --timeout 10min")
+    hactl(run, lab.alice, f"vm remove {VM} --delete-disks --confirm {VM}")
+    hactl(run, lab.alice, "volume remove images --confirm images")
+    hactl(run, lab.alice, f"volume create images --size 4G --shared ocfs2 --mount {DIRECTORY}")
+    hactl(run, lab.alice, "vm backup setup --max-rate 200M")
+    hactl(run, lab.alice, f"vm restore {VM}")
+    two_disks.await_writes(run)
+    if not set(read_records(lab.bob, disks(run)[0]).values()) - {records.latest(VM).boot}:
+        raise LabError(f"{VM} lacks the records of its backup")
+    hactl(run, lab.alice, f"vm remove {VM} --delete-disks --confirm {VM}")
+    lab.bob.must(f"test $(ls {DIRECTORY}) = lost+found")
+
+
+for label, action in zip(SCENARIOS, (set_up, snapshots, backups, faults, replaced, removal, recovery), strict=True):
     scenario(label, hosts=STOCK)(action)

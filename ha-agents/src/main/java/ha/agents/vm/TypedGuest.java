@@ -4,7 +4,10 @@ import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.ClusterView;
 import ha.agents.Operation;
+import ha.agents.Tools;
+import ha.agents.command.Command;
 import ha.host.domain.PendingChange;
+import ha.host.domain.ReplacedFiles;
 import ha.host.domain.RunningVm;
 import ha.host.domain.TypedVms;
 import ha.host.domain.VmRenderer;
@@ -13,6 +16,7 @@ import ha.model.vm.VmOperation;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,8 +50,30 @@ public record TypedGuest(AgentCall call, ClusterView cluster) {
         && state.job(lock.job()).flatMap(job -> job.plan().snapshot()).isPresent();
   }
 
-  /** The result of an operation that needs the missing record. The executor retries the start. */
-  public Optional<AgentResult> earlyResult() {
+  /** A check that fails or hangs finds nothing, and does not prevent the migration. */
+  private List<String> replacedFiles() throws InterruptedException {
+    ReplacedFiles files =
+        Optional.ofNullable(cluster.record().attributes().get(call.node()))
+            .map(values -> values.get(RunningVm.attribute(call.resource())))
+            .flatMap(RunningVm::parse)
+            .flatMap(guest -> record().map(vm -> ReplacedFiles.of(vm, guest)))
+            .orElse(new ReplacedFiles(List.of()));
+    if (files.paths().isEmpty()) {
+      return List.of();
+    }
+    Command command = Command.of(files.command(), Tools.environment());
+    return files.parse(
+        call.commands().query(command, call.clock().now().plus(Duration.ofMinutes(1))).output());
+  }
+
+  /** The result of an operation that must not run. The executor retries a start. */
+  public Optional<AgentResult> earlyResult() throws InterruptedException {
+    List<String> replaced = call.operation() == Operation.MIGRATE_TO ? replacedFiles() : List.of();
+    if (!replaced.isEmpty()) {
+      return Optional.of(
+          AgentResult.failed(
+              "the migration was not started, because " + ReplacedFiles.describe(replaced)));
+    }
     if (isUnfinished() && call.operation() == Operation.START) {
       return Optional.of(
           new AgentResult.Unknown("the VM has not been created yet; see: hactl jobs"));

@@ -86,8 +86,14 @@ public record DiskOverwrite(StorageHost host, ManagedVolume volume) {
   private long writableBytes(StorageTools tools, int number)
       throws IOException, InterruptedException {
     if (volume.hasFiles()) {
-      MountedFiles.of(tools, volume).await();
-      return tools.size(volume.disk(number).device());
+      ManagedVolume disk = volume.disk(number);
+      MountedFiles files = MountedFiles.of(tools, volume);
+      files.await();
+      // A file is empty until its allocation is complete.
+      if (host.list(disk.device()).isEmpty() || tools.size(disk.device()) == 0) {
+        files.create(disk.device(), disk.bytes());
+      }
+      return tools.size(disk.device());
     }
     DrbdDevice drbd = new DrbdDevice(tools, volume).only(number);
     StorageTools.await(

@@ -15,7 +15,7 @@ public record WaitClock(MonoClock clock, Sleeper sleeper) {
     void sleep(Duration time) throws InterruptedException;
   }
 
-  static WaitClock current() {
+  public static WaitClock current() {
     return SIMULATED.orElse(REAL);
   }
 
@@ -23,7 +23,7 @@ public record WaitClock(MonoClock clock, Sleeper sleeper) {
     return clock.now();
   }
 
-  void sleep(Duration time) throws InterruptedException {
+  public void sleep(Duration time) throws InterruptedException {
     sleeper.sleep(time);
   }
 }

@@ -122,7 +122,7 @@ record VmHotplug(StorageTools tools, VmRecord vm) {
     }
   }
 
-  private Optional<RunningVm> running() throws IOException, InterruptedException {
+  Optional<RunningVm> running() throws IOException, InterruptedException {
     if (!tools.query(driver().isActive(vm))) {
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package ha.vm.snapshot;
 
+import ha.host.domain.ReplacedFiles;
 import ha.jobs.NodeStep;
 import ha.model.job.JobAction;
 import ha.model.job.SnapshotFindings.ReplicaPrepared;
@@ -8,8 +9,9 @@ import ha.model.volume.SnapshotSpec;
 import ha.model.volume.VolumeSnapshot.SnapshotDisk;
 import ha.storage.host.DiskStream;
 import ha.storage.host.MountedFiles;
+import ha.storage.host.NewDiskWriter;
 import ha.storage.host.StorageTools;
-import ha.vm.copy.NewDiskWriter;
+import ha.vm.host.GuestDiskFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -26,6 +28,11 @@ record FileSnapshots(NodeStep run, StorageTools tools, SnapshotSpec spec, Manage
   @Override
   public StoreState prepare() throws IOException, InterruptedException {
     if (files().isMounted()) {
+      List<String> replaced =
+          spec.vm().isPresent() ? new GuestDiskFiles(tools, spec.vm().get()).replaced() : List.of();
+      if (!replaced.isEmpty()) {
+        throw new IOException(ReplacedFiles.describe(replaced) + "; see: hactl status");
+      }
       files().flush(originals());
     }
     return new StoreState("", true);

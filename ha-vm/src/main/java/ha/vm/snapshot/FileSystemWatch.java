@@ -3,6 +3,7 @@ package ha.vm.snapshot;
 import ha.agents.AttributeSink;
 import ha.api.job.HostInventory.FileSystemUsage;
 import ha.api.job.VolumeRequest.ReportLostSnapshot;
+import ha.host.domain.RunningVm;
 import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.PeriodicTask;
@@ -10,6 +11,7 @@ import ha.host.schedule.TaskScheduler.Urgency;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.SnapshotSpec;
 import ha.model.volume.VolumeFiles;
@@ -18,6 +20,8 @@ import ha.storage.host.MountedFiles;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
 import ha.storage.job.ManagedVolumeProblems.FileSystemLow;
+import ha.vm.host.GuestDiskFiles;
+import ha.vm.snapshot.SnapshotProblems.DiskFileReplaced;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -34,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work on disk files that no job does: it reports a file system that fills up, deletes
- * forgotten snapshots, and reports lost ones.
+ * The work on disk files that no job does: it deletes forgotten snapshots, and reports lost ones,
+ * replaced disks, and a file system that fills up.
  */
 public record FileSystemWatch(
     StorageHost host, NodeName self, AttributeSink attributes, Consumer<ReportLostSnapshot> lost) {
@@ -65,6 +69,7 @@ public record FileSystemWatch(
                   LOG.warn("cannot check the files in {}: {}", place.directory(), e.getMessage());
                 }
               }
+              reportReplacedFiles(state.record());
             });
     tasks.onChange((before, after) -> {
       if (after.record().activeJobs().count() < before.record().activeJobs().count()) {
@@ -100,6 +105,23 @@ public record FileSystemWatch(
                 Optional.of(free)
                     .filter(_ -> free < FileSystemUsage.LOW_PERCENT)
                     .map(String::valueOf)));
+  }
+
+  /** A hypervisor that does not answer keeps its last report. */
+  public void reportReplacedFiles(ClusterRecord record) throws InterruptedException {
+    Map<String, String> own = record.attributes().getOrDefault(self, new TreeMap<>());
+    for (VmRecord vm : record.vms()) {
+      String name = DiskFileReplaced.attribute(vm.name());
+      try {
+        boolean runsOnFiles =
+            own.containsKey(RunningVm.attribute(vm.name())) && vm.spec().fileSystem().isPresent();
+        List<String> replaced =
+            runsOnFiles ? new GuestDiskFiles(new StorageTools(host), vm).replaced() : List.of();
+        attributes.set(name, replaced.stream().findFirst());
+      } catch (IOException e) {
+        LOG.warn("cannot check the disk files of {}: {}", vm.name(), e.getMessage());
+      }
+    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package ha.vm.snapshot;
 
 import ha.api.StatusProblem;
+import ha.host.domain.ReplacedFiles;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Problems of snapshots and of half-written volumes, for the status. */
 public interface SnapshotProblems {
@@ -42,6 +44,14 @@ public interface SnapshotProblems {
         }
       }
     }
+    for (VmRecord vm : record.vms()) {
+      record.attributes().values().stream()
+          .filter(_ -> vm.spec().fileSystem().isPresent())
+          .flatMap(values -> Stream.ofNullable(values.get(DiskFileReplaced.attribute(vm.name()))))
+          .forEach(path ->
+              problems.add(
+                  problem(Severity.ERROR, vm.name(), new DiskFileReplaced(vm.name(), path))));
+    }
     return problems;
   }
 
@@ -67,6 +77,30 @@ public interface SnapshotProblems {
     }
   }
 
+  record DiskFileReplaced(ResourceId vm, String path) implements ProblemKind {
+    /** The node attribute with the path, which exists only on the node of an affected guest. */
+    static String attribute(ResourceId vm) {
+      return "#disk-file-replaced/" + vm;
+    }
+
+    @Override
+    public String text() {
+      return ReplacedFiles.describe(List.of(path));
+    }
+
+    @Override
+    public String next() {
+      return "a restart or a failover of " + vm + " would lose its writes since then";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.hactl("explain", "--code", "disk-file-replaced")
+              .after("do not stop the VM; to save its data, see"));
+    }
+  }
+
   /** {@code holders} are the nodes that still have a valid copy. */
   record SnapshotLost(ResourceId vm, String snapshot, List<NodeName> holders)
       implements ProblemKind {
@@ -89,7 +123,7 @@ public interface SnapshotProblems {
     @Override
     public List<Fix> fixes() {
       return List.of(
-          Fix.advice("check the free space with vgs on both nodes"),
+          Fix.advice("for a VM on its own volume, check the free space with vgs on both nodes"),
           Fix.hactl("vm", "snapshot", "remove", vm, snapshot).after("if you do not need it, run"));
     }
 

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ha.agents.AttributeSink;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.VolumeError;
@@ -26,7 +25,6 @@ import ha.api.job.VolumeRequest.VerifyVolume;
 import ha.host.domain.VmRenderer;
 import ha.model.ResourceId;
 import ha.model.Role;
-import ha.model.Score;
 import ha.model.definition.AgentRef;
 import ha.model.definition.Definitions;
 import ha.model.job.JobAction;
@@ -299,7 +297,9 @@ final class DiskFilesTest {
     RemoveVm removal = new RemoveVm(WEB, List.of(cluster.volume(WEB).id()));
     assertRefused(removal, VolumeError.VOLUME_NOT_READY, "no server has mounted /srv/xen");
 
-    var stop = new OperatorOverride.TargetRole(MOUNT, Role.STOPPED, Optional.empty());
+    // hactl stop names the clone.
+    ResourceId clone = new ResourceId("images-clone");
+    var stop = new OperatorOverride.TargetRole(clone, Role.STOPPED, Optional.empty());
     cluster.leader.commit(
         List.of(new LedgerEntry.OverrideSet(cluster.leader.now, stop, "root", "")));
     assertThat(cluster.submit(removal).warnings())
@@ -358,19 +358,7 @@ final class DiskFilesTest {
     cluster.files.add("/srv/xen/" + VolumeFiles.snapshotPrefix(volume) + "forgotten", MIB);
     List<ReportLostSnapshot> lost = new ArrayList<>();
     FileSystemWatch watch =
-        new FileSystemWatch(
-            cluster.hosts.get(ALICE),
-            ALICE,
-            new AttributeSink() {
-              @Override
-              public void set(String name, Optional<String> value) {
-                cluster.leader.setAttribute(ALICE, name, value);
-              }
-
-              @Override
-              public void promotionScore(ResourceId resource, Optional<Score> score) {}
-            },
-            lost::add);
+        new FileSystemWatch(cluster.hosts.get(ALICE), ALICE, cluster.attributes(ALICE), lost::add);
 
     watch.checkSnapshots(place, () -> Optional.of(cluster.leader.record));
     watch.reportSpace(place);

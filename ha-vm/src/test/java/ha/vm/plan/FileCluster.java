@@ -2,6 +2,7 @@ package ha.vm.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.agents.AttributeSink;
 import ha.api.ResourceStatus.State;
 import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InventoryQuery;
@@ -15,6 +16,7 @@ import ha.jobs.TestLeader;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Score;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobResult;
@@ -176,7 +178,19 @@ public final class FileCluster {
     return leader.job();
   }
 
-  private static StepOutcome withoutWaiting(Supplier<StepOutcome> step) {
+  AttributeSink attributes(NodeName node) {
+    return new AttributeSink() {
+      @Override
+      public void set(String name, Optional<String> value) {
+        leader.setAttribute(node, name, value);
+      }
+
+      @Override
+      public void promotionScore(ResourceId resource, Optional<Score> score) {}
+    };
+  }
+
+  static <T> T withoutWaiting(Supplier<T> step) {
     AtomicLong nanos = new AtomicLong();
     WaitClock clock =
         new WaitClock(

@@ -21,6 +21,7 @@ import ha.model.message.Fix;
 import ha.model.message.ProblemKind;
 import ha.model.plan.ResourceProblems;
 import ha.storage.job.ManagedVolumeProblems;
+import ha.vm.snapshot.SnapshotProblems;
 import java.util.List;
 
 /**
@@ -50,6 +51,8 @@ final class ProblemEffects {
           onSource(MIGRATION, NodeProblems.MigrationLoginFailed.class),
           onEither(MIGRATION, DuplicateHostUuid.class),
           onEither(MIGRATION, ResourceProblems.LiveMigrationFailed.class),
+          onEither(FAILOVER, SnapshotProblems.DiskFileReplaced.class),
+          onEither(MIGRATION, SnapshotProblems.DiskFileReplaced.class),
           onEither(RESTORE, NodeProblems.BackupAccessFailed.class),
           onEither(RESTORE, BackupProblems.BackupMissed.class),
           onEither(RESTORE, BackupProblems.LastBackupFailed.class),
