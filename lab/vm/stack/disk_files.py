@@ -16,7 +16,7 @@ from stack.vm_tutorial import init_and_join, set_timing
 from stack.volume_faults import PATIENCE
 from stack.xen_tutorial import RECORDS_OFFSET, TIMEOUT, VM, Run
 
-SCENARIOS = ("files-setup", "files-snapshots", "files-backups", "files-faults", "files-replaced", "files-removal", "files-recovery")
+SCENARIOS = [f"files-{name}" for name in ("setup", "snapshots", "backups", "faults", "replaced", "removal", "recovery")]
 PACKAGES = "ocfs2"  # The directory of ocfs2-tools.
 DIRECTORY = "/srv/images"
 
@@ -92,7 +92,7 @@ def take_snapshot(run: Run, name: str) -> list[Records]:
 
 
 def snapshots(run: Run) -> None:
-    """Snapshots of a writing guest and a fragmented file survive a migration. A rollback and a clone have their records."""
+    """Snapshots of a busy, fragmented file survive a migration. A rollback and a clone have their records."""
     boot = records.latest(VM).boot
     saved = take_snapshot(run, "monday")
     host, other = hosts(run)
@@ -146,7 +146,8 @@ def backups(run: Run) -> None:
     before = acknowledged()
     lab.alice.must("mkdir /var/tmp/export")
     hactl(run, lab.alice, f"vm export {VM} /var/tmp/export")
-    require_one_instant([read_records(lab.alice, f"/var/tmp/export/{VM}.{name}.raw") for name in ("root", "data")], before)
+    exported = [read_records(lab.alice, f"/var/tmp/export/{VM}.{name}.raw") for name in ("root", "data")]
+    require_one_instant(exported, before)
     if records.latest("mail").boot != mail or snapshot_files(lab.alice):
         raise LabError("the other VM has restarted, or a snapshot remains")
     check_records(run)
@@ -185,14 +186,14 @@ def faults(run: Run) -> None:
     other.must(f"! mountpoint -q {DIRECTORY}")
     hactl(run, host, f"unstandby {other.name} --yes --timeout 10min")
     hactl(run, host, f"jobs cancel {job}")
-    lab.wait("both hosts have the file system", lambda: is_redundant(run) and not snapshot_files(host), PATIENCE, pause=5)
+    lab.wait("the file system is tidy", lambda: is_redundant(run) and not snapshot_files(host), PATIENCE, pause=5)
     if records.latest(VM).boot != boot:
         raise LabError("the standby has restarted the guest")
     check_records(run)
 
 
 def replaced(run: Run) -> None:
-    """The other host replaces a running VM's file with a copy. No write is lost, and a rollback recreates a deleted file."""
+    """A running VM's file is replaced with a copy. No write is lost, and a rollback recreates a deleted file."""
     lab = run.lab
     host, other = hosts(run)
     path = disks(run)[1]

@@ -9,7 +9,7 @@ from stack.xen_tutorial import LONG_TIMEOUT, TIMEOUT, VM, Run
 
 
 def xen_convert(run: Run) -> None:
-    """A VM with a handwritten definition is converted, gets a disk and a snapshot, and migrates without a restart. Then it boots as a typed VM."""
+    """A running VM is converted, gets a disk and a snapshot, and migrates. Then it boots as a typed VM."""
     lab = run.lab
     running(run)
     boot = records.latest(VM).boot

@@ -88,7 +88,8 @@ def boot_fresh_hosts(lab: Lab, xen: bool = True) -> None:
         node.start_bmc()
     lab.boot()
     lab.together(lambda node: node.must("rm /etc/drbd.d/r0.res /etc/ocfs2/cluster.conf /etc/sysctl.d/ha.conf"))
-    lab.together(lambda node: node.must("systemctl start ssh", TIMEOUT))  # A host answers the lab before its SSH server listens.
+    # A host answers the lab before its SSH server listens.
+    lab.together(lambda node: node.must("systemctl start ssh", TIMEOUT))
 
 
 def repeat_if_busy(run: Run, command: Callable[[], Result]) -> Result:
@@ -150,14 +151,14 @@ def disk_file(vm: str) -> str:
 
 
 def check_restored(run: Run, vm: str) -> None:
-    """The guest must continue between the start of its backup and its last record. The undone records are then forgotten."""
+    """The guest must continue between the start of its backup and its last record. Notes the undone records."""
     lab = run.lab
     boot = BEFORE_BACKUP[vm][-1].boot
     lab.wait(f"{vm} has booted again", lambda: writes(vm) and records.latest(vm).boot != boot, lab.guest_boot_timeout)
     first = min(record.number for record in records.told(vm) if record.boot != boot)
     last = max(record.number for record in records.told(vm) if record.boot == boot)
     if not BEFORE_BACKUP[vm][-1].number < first < last:
-        raise LabError(f"{vm} continues at record {first}; its backup began at {BEFORE_BACKUP[vm][-1].number}, and it stopped at {last}")
+        raise LabError(f"{vm} continues at record {first}, not between {BEFORE_BACKUP[vm][-1].number} and {last}")
     UNDONE[vm] = (boot, first)
     if records.latest(vm).node != "bob":
         lab.hactl(lab.alice, f"migrate {vm} --to bob --yes --timeout {LONG_TIMEOUT}", TIMEOUT)
@@ -182,7 +183,7 @@ def check_records(run: Run) -> None:
 
 
 def xen_tutorial(run: Run) -> None:
-    """The commands of the DRBD and Xen tutorial: live migration and power loss on a volume and on OCFS2, and a restore."""
+    """The Xen tutorial: live migration and power loss on a volume and on OCFS2, and a restore."""
     steps = read_steps(PAGE, SUBSTITUTIONS | (SLOW_SUBSTITUTIONS if SLOWDOWN > 1 else {}))
     boot_fresh_hosts(run.lab)
     if SLOWDOWN > 1:

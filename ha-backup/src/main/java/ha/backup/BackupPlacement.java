@@ -42,7 +42,7 @@ record BackupPlacement(BackupCoverage coverage, BackupSubject subject) {
     if (files.isPresent()) {
       var running = coverage.record().outages().nodes(new ResourceId(subject.name()));
       return files.get().nodes().stream()
-          .filter(coverage.record().members()::containsKey)
+          .filter(node -> coverage.record().members().containsKey(node))
           .min(
               Comparator.<NodeName, Boolean>comparing(node -> avoided.equals(Optional.of(node)))
                   .thenComparing(node -> !running.contains(node)));

@@ -139,7 +139,7 @@ public record SnapshotDevice(StorageHost host, String path, long bytes) {
                 + (Files.isRegularFile(Path.of(path))
                     ? ""
                     : "; the snapshot may have run out of space, so check the free space of the"
-                          + " volume group with 'vgs'"),
+                        + " volume group with 'vgs'"),
             e);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

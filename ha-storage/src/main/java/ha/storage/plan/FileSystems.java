@@ -57,7 +57,7 @@ public record FileSystems(Preflight preflight) {
     MountedFileSystem mount =
         mounts(preflight.context().definitions())
             .filter(one -> one.disk().isPresent() && path.startsWith(one.directory() + "/"))
-            .max(Comparator.comparing(one -> one.directory().length()))
+            .max(Comparator.comparingInt(one -> one.directory().length()))
             .orElseThrow(() ->
                 new Refusal(
                     VolumeError.VM_UNSUPPORTED,

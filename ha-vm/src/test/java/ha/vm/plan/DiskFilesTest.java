@@ -85,11 +85,11 @@ final class DiskFilesTest {
   void noStepWritesBelowAMissingMount() throws Exception {
     cluster.configure("web", TWO_DISKS);
     cluster.submit(new ApplyVm(WEB, Optional.empty(), false));
-    cluster.hosts.get(ALICE).mount(Optional.empty());
+    cluster.host(ALICE).mount(Optional.empty());
 
     assertThat(cluster.runUntil(JobAction.MEASURE_DISK).cause())
         .contains("/srv/xen is not mounted");
-    assertThat(cluster.hosts.get(ALICE).commands())
+    assertThat(cluster.host(ALICE).commands())
         .noneMatch(call -> call.has("install") || call.has("fallocate"));
   }
 
@@ -127,11 +127,10 @@ final class DiskFilesTest {
     cluster.create("web", TWO_DISKS);
     List<String> disks = cluster.files.paths();
     cluster.write(disks.getLast(), 1);
-    SimulatedDomain guest = cluster.guests.get(BOB).getFirst();
+    SimulatedDomain guest = cluster.guestsOn(BOB).getFirst();
     List<Boolean> paused = new ArrayList<>();
     cluster
-        .hosts
-        .get(BOB)
+        .host(BOB)
         .intercept((call, command) -> {
           if (call.has("--reflink=always")) {
             paused.add(guest.paused);
@@ -142,7 +141,7 @@ final class DiskFilesTest {
     cluster.done(MONDAY);
     assertThat(paused).containsExactly(true, true);
     assertThat(guest.paused).isFalse();
-    assertThat(cluster.hosts.get(BOB).commands())
+    assertThat(cluster.host(BOB).commands())
         .filteredOn(call -> call.verb().equals("pause"))
         .hasSize(1);
 
@@ -156,11 +155,11 @@ final class DiskFilesTest {
   @Test
   void aFailedReflinkResumesTheGuestAndLeavesNoFile() throws Exception {
     cluster.create("web", TWO_DISKS);
-    cluster.hosts.get(BOB).timeOut("cp");
+    cluster.host(BOB).timeOut("cp");
     cluster.submit(MONDAY);
 
     assertThat(cluster.runUntil(JobAction.MEASURE_DISK).state()).isEqualTo(JobState.ROLLED_BACK);
-    assertThat(cluster.guests.get(BOB).getFirst().paused).isFalse();
+    assertThat(cluster.guestsOn(BOB).getFirst().paused).isFalse();
     assertThat(cluster.files.paths()).hasSize(2);
   }
 
@@ -213,7 +212,7 @@ final class DiskFilesTest {
         VolumeError.FILE_SYSTEM_FULL,
         "the backups need 50 MiB");
     cluster.done(ChangeVm.of(WEB, Map.of("disks.data.size", "30M"), List.of()));
-    assertThat(new StorageTools(cluster.hosts.get(BOB)).size(cluster.volume(WEB).disk(1).device()))
+    assertThat(new StorageTools(cluster.host(BOB)).size(cluster.volume(WEB).disk(1).device()))
         .isEqualTo(30 * MIB);
   }
 
@@ -239,8 +238,7 @@ final class DiskFilesTest {
     cluster.stop(WEB);
     String disk = cluster.volume(WEB).device();
     cluster
-        .hosts
-        .get(ALICE)
+        .host(ALICE)
         .intercept((call, command) -> {
           if (call.has("fallocate")) {
             assertThatCode(() -> cluster.write(disk, 3)).doesNotThrowAnyException();
@@ -274,10 +272,7 @@ final class DiskFilesTest {
     cluster.create("web", TWO_DISKS);
     ManagedVolume volume = cluster.volume(WEB);
     cluster.done(new RemoveVm(WEB, List.of()));
-    cluster
-        .hosts
-        .get(BOB)
-        .write("/sys/block/loop3/loop/backing_file", volume.disk(1).device() + "\n");
+    cluster.host(BOB).write("/sys/block/loop3/loop/backing_file", volume.disk(1).device() + "\n");
 
     cluster.submit(new RemoveVolume(volume.name()));
     assertThat(cluster.runUntil(JobAction.MEASURE_DISK).cause()).contains("still open");
@@ -339,7 +334,7 @@ final class DiskFilesTest {
     cluster = new FileCluster("gfs2", 4096 * MIB);
     cluster.create("web", "disks: {root: {size: 2560M}}");
 
-    assertThat(cluster.hosts.get(ALICE).commands())
+    assertThat(cluster.host(ALICE).commands())
         .filteredOn(call -> call.has("fallocate"))
         .extracting(call -> String.join(" ", call.words().subList(1, call.words().size() - 1)))
         .containsExactly(
@@ -358,7 +353,7 @@ final class DiskFilesTest {
     cluster.files.add("/srv/xen/" + VolumeFiles.snapshotPrefix(volume) + "forgotten", MIB);
     List<ReportLostSnapshot> lost = new ArrayList<>();
     FileSystemWatch watch =
-        new FileSystemWatch(cluster.hosts.get(ALICE), ALICE, cluster.attributes(ALICE), lost::add);
+        new FileSystemWatch(cluster.host(ALICE), ALICE, cluster.attributes(ALICE), lost::add);
 
     watch.checkSnapshots(place, () -> Optional.of(cluster.leader.record));
     watch.reportSpace(place);
@@ -366,7 +361,7 @@ final class DiskFilesTest {
     assertThat(lost).isEmpty();
     assertThat(ManagedVolumeProblems.of(cluster.leader.record)).isEmpty();
 
-    new StorageTools(cluster.hosts.get(BOB)).run("rm", "-f", wanted.get(1));
+    new StorageTools(cluster.host(BOB)).run("rm", "-f", wanted.get(1));
     cluster.files.add("/srv/xen/other.iso", 65 * MIB);
     watch.checkSnapshots(place, () -> Optional.of(cluster.leader.record));
     watch.reportSpace(place);

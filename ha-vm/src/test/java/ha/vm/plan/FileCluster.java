@@ -1,5 +1,6 @@
 package ha.vm.plan;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AttributeSink;
@@ -83,6 +84,14 @@ public final class FileCluster {
     }
   }
 
+  public SimulatedHost host(NodeName node) {
+    return requireNonNull(hosts.get(node));
+  }
+
+  public List<SimulatedDomain> guestsOn(NodeName node) {
+    return requireNonNull(guests.get(node));
+  }
+
   /** Adds a VM with these lines in its entry, and creates it. */
   public void create(String name, String entry) throws Exception {
     configure(name, entry);
@@ -136,9 +145,9 @@ public final class FileCluster {
       List<String> addresses =
           List.of(node.equals(TestLeader.ALICE) ? "192.168.9.1" : "192.168.9.2");
       HostInventory found =
-          new HostInspector(hosts.get(node)).inventory(node, addresses, query, Optional.of(xen));
+          new HostInspector(host(node)).inventory(node, addresses, query, Optional.of(xen));
       inventories.add(
-          new NodeInventory(hosts.get(node), ImageFiles.LOCAL)
+          new NodeInventory(host(node), ImageFiles.LOCAL)
               .inventory(node, addresses, query)
               .xenGuest()
               .map(found::with)
@@ -172,7 +181,7 @@ public final class FileCluster {
       StepOutcome outcome =
           skipped
               ? new StepOutcome.StepDone(JobResult.NONE)
-              : withoutWaiting(() -> leader.runStep(node, job, hosts.get(node)));
+              : withoutWaiting(() -> leader.runStep(node, job, host(node)));
       leader.report(job.stepId(), node, outcome);
     }
     return leader.job();
@@ -200,8 +209,8 @@ public final class FileCluster {
 
   public SimulatedDomain start(ResourceId vm, NodeName node) {
     stop(vm);
-    SimulatedDomain guest = new SimulatedDomain(7 + guests.get(node).size(), vm.value());
-    guests.get(node).add(guest);
+    SimulatedDomain guest = new SimulatedDomain(7 + guestsOn(node).size(), vm.value());
+    guestsOn(node).add(guest);
     leader.states.put(List.of(vm, node), State.STARTED);
     return guest;
   }
@@ -212,13 +221,13 @@ public final class FileCluster {
   }
 
   public void write(String path, long value) throws IOException {
-    try (DiskFile file = hosts.get(TestLeader.BOB).open(path, true)) {
+    try (DiskFile file = host(TestLeader.BOB).open(path, true)) {
       file.write(ByteBuffer.allocate(Long.BYTES).putLong(0, value), MIB);
     }
   }
 
   public long read(String path) throws IOException {
-    try (DiskFile file = hosts.get(TestLeader.BOB).open(path, false)) {
+    try (DiskFile file = host(TestLeader.BOB).open(path, false)) {
       ByteBuffer value = ByteBuffer.allocate(Long.BYTES);
       file.read(value, MIB);
       return value.getLong(0);

@@ -29,7 +29,7 @@ final class ReplacedDiskFilesTest {
   void createVm() throws Exception {
     cluster.create("web", "disks: {root: {size: 10M}}");
     path = cluster.volume(WEB).device();
-    SimulatedDomain guest = cluster.guests.get(BOB).getFirst();
+    SimulatedDomain guest = cluster.guestsOn(BOB).getFirst();
     guest.uuid = cluster.leader.record.vm(WEB).orElseThrow().uuid();
     guest.disks.put("xvda", path);
     cluster.leader.setAttribute(BOB, RunningVm.attribute(WEB), Optional.of("{}"));
@@ -37,7 +37,7 @@ final class ReplacedDiskFilesTest {
 
   @Test
   void aSnapshotOfTheCopyFails() throws Exception {
-    cluster.hosts.get(BOB).shell.replacedFiles.add(path);
+    cluster.host(BOB).shell.replacedFiles.add(path);
     cluster.submit(MONDAY);
 
     assertThat(cluster.runUntil(JobAction.MEASURE_DISK).cause()).contains(path + " was deleted");
@@ -46,10 +46,10 @@ final class ReplacedDiskFilesTest {
 
   @Test
   void theStatusReportsTheFileUntilItIsBack() {
-    cluster.hosts.get(BOB).shell.replacedFiles.add(path);
+    cluster.host(BOB).shell.replacedFiles.add(path);
     assertThat(problems()).singleElement().asString().contains(path);
 
-    cluster.hosts.get(BOB).shell.replacedFiles.clear();
+    cluster.host(BOB).shell.replacedFiles.clear();
     assertThat(problems()).isEmpty();
   }
 
@@ -57,7 +57,7 @@ final class ReplacedDiskFilesTest {
   void aRollbackRecreatesADeletedFile() throws Exception {
     cluster.write(path, 1);
     cluster.done(MONDAY);
-    new StorageTools(cluster.hosts.get(BOB)).run("rm", "-f", path);
+    new StorageTools(cluster.host(BOB)).run("rm", "-f", path);
 
     cluster.done(new RollBackSnapshot(WEB, "monday", Optional.empty(), false));
     assertThat(cluster.read(path)).isEqualTo(1);
@@ -65,7 +65,7 @@ final class ReplacedDiskFilesTest {
 
   private List<String> problems() {
     FileSystemWatch watch =
-        new FileSystemWatch(cluster.hosts.get(BOB), BOB, cluster.attributes(BOB), _ -> {});
+        new FileSystemWatch(cluster.host(BOB), BOB, cluster.attributes(BOB), _ -> {});
     return FileCluster.withoutWaiting(() -> {
       try {
         watch.reportReplacedFiles(cluster.leader.record);

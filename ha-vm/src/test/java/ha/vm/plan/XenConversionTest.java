@@ -131,8 +131,8 @@ final class XenConversionTest {
     cluster.done(new ConvertVm(WEB));
 
     var query = XenDriver.XL.isActive(cluster.leader.record.vm(WEB).orElseThrow());
-    assertThat(new StorageTools(cluster.hosts.get(BOB)).query(query)).isTrue();
-    assertThat(new StorageTools(cluster.hosts.get(ALICE)).query(query)).isFalse();
+    assertThat(new StorageTools(cluster.host(BOB)).query(query)).isTrue();
+    assertThat(new StorageTools(cluster.host(ALICE)).query(query)).isFalse();
   }
 
   @Test
