@@ -15,7 +15,7 @@ def xen_convert(run: Run) -> None:
     boot = records.latest(VM).boot
     hactl(run, lab.bob, f"vm convert {VM} --yes")
     hactl(run, lab.bob, f"vm disk add {VM} data --size 16M --yes")
-    lab.bob.must(f"xl list --long {VM} | grep xvdb", TIMEOUT)
+    lab.bob.must(f"xl list --long {VM} | grep xvde", TIMEOUT)
     hactl(run, lab.bob, f"vm snapshot create {VM} converted")
     hactl(run, lab.bob, f"migrate {VM} --to alice --yes --timeout {LONG_TIMEOUT}")
     lab.wait(f"{VM} writes on alice", lambda: writes(VM, "alice"), 120 * SLOWDOWN)
