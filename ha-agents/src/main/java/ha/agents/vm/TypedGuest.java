@@ -72,7 +72,9 @@ public record TypedGuest(AgentCall call, ClusterView cluster) {
     if (!replaced.isEmpty()) {
       return Optional.of(
           AgentResult.failed(
-              "the migration was not started, because " + ReplacedFiles.describe(replaced)));
+              "the migration was not started, because "
+                  + ReplacedFiles.describe(replaced)
+                  + "; see: hactl status"));
     }
     if (isUnfinished() && call.operation() == Operation.START) {
       return Optional.of(
