@@ -117,16 +117,13 @@ public record ConfiguredVm(Primitive resource) {
   }
 
   /**
-   * The command that connects a terminal on {@code here} to the VM's VNC server on {@code node}. It
-   * first makes the terminal pass every byte unchanged.
+   * The command that connects a terminal on {@code here} to the VM's VNC server on {@code node}.
    */
   public List<String> screenCommand(NodeName here, NodeName node, List<String> sshOptions) {
     List<String> local =
         isXen() ? ScreenRelay.xen(domainName()) : ScreenRelay.libvirt(libvirtUri(), domainName());
-    List<String> command =
-        new ArrayList<>(List.of("sh", "-c", "stty raw -echo -iexten && exec \"$@\"", "sh"));
-    command.addAll(node.equals(here) ? local : overSsh(node, "-T", sshOptions, local));
-    return command;
+    return ScreenRelay.onTerminal(
+        node.equals(here) ? local : overSsh(node, "-T", sshOptions, local));
   }
 
   private List<String> overSsh(

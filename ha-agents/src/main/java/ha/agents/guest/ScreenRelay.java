@@ -1,6 +1,7 @@
 package ha.agents.guest;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The commands that connect their standard input and output to the VNC server of a local VM. They
@@ -31,7 +32,23 @@ final class ScreenRelay {
       exec socat - "TCP:$at,nodelay"
       """;
 
+  /**
+   * A terminal has one output for data and errors. An error of socat or ssh, as after a migration,
+   * would corrupt the VNC stream, so errors are printed only if there was no output.
+   */
+  private static final String ON_TERMINAL =
+      """
+      stty raw -echo -iexten || exit
+      pass() { first=$(dd bs=1 count=1 2>/dev/null) && [ "$first" ] && printf %s "$first" && cat; }
+      { errors=$({ "$@" 2>&4 | pass >&3; } 4>&1) || printf '%s\\n' "$errors"; } 3>&1
+      """;
+
   private ScreenRelay() {}
+
+  /** Runs a relay on a terminal that passes every byte unchanged. */
+  static List<String> onTerminal(List<String> relay) {
+    return Stream.concat(Stream.of("sh", "-c", ON_TERMINAL, "sh"), relay.stream()).toList();
+  }
 
   static List<String> libvirt(String uri, String domain) {
     return List.of("sh", "-c", REQUIRE_SOCAT + LIBVIRT, "sh", uri, domain);
