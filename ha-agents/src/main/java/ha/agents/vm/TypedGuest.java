@@ -50,8 +50,8 @@ public record TypedGuest(AgentCall call, ClusterView cluster) {
         && state.job(lock.job()).flatMap(job -> job.plan().snapshot()).isPresent();
   }
 
-  /** A check that fails or hangs finds nothing, and does not prevent the migration. */
-  private List<String> replacedFiles() throws InterruptedException {
+  /** The reason why the target might open other disk files than the guest uses here. */
+  private Optional<String> migrationObstacle() throws InterruptedException {
     ReplacedFiles files =
         Optional.ofNullable(cluster.record().attributes().get(call.node()))
             .map(values -> values.get(RunningVm.attribute(call.resource())))
@@ -59,22 +59,21 @@ public record TypedGuest(AgentCall call, ClusterView cluster) {
             .flatMap(guest -> record().map(vm -> ReplacedFiles.of(vm, guest)))
             .orElse(new ReplacedFiles(List.of()));
     if (files.paths().isEmpty()) {
-      return List.of();
+      return Optional.empty();
     }
     Command command = Command.of(files.command(), Tools.environment());
-    return files.parse(
-        call.commands().query(command, call.clock().now().plus(Duration.ofMinutes(1))).output());
+    return files.obstacle(
+        call.commands().query(command, call.clock().now().plus(Duration.ofMinutes(1))));
   }
 
   /** The result of an operation that must not run. The executor retries a start. */
   public Optional<AgentResult> earlyResult() throws InterruptedException {
-    List<String> replaced = call.operation() == Operation.MIGRATE_TO ? replacedFiles() : List.of();
-    if (!replaced.isEmpty()) {
+    Optional<String> obstacle =
+        call.operation() == Operation.MIGRATE_TO ? migrationObstacle() : Optional.empty();
+    if (obstacle.isPresent()) {
       return Optional.of(
           AgentResult.failed(
-              "the migration was not started, because "
-                  + ReplacedFiles.describe(replaced)
-                  + "; see: hactl status"));
+              "the migration was not started, because " + obstacle.get() + "; see: hactl status"));
     }
     if (isUnfinished() && call.operation() == Operation.START) {
       return Optional.of(

@@ -1,10 +1,12 @@
 package ha.host.domain;
 
+import ha.agents.command.CommandOutcome;
 import ha.model.Phrases;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +48,17 @@ public record ReplacedFiles(List<String> paths) {
 
   public List<String> parse(String output) {
     return output.lines().filter(paths::contains).toList();
+  }
+
+  /** Empty only if {@link #command} has checked all files, and has found none. */
+  public Optional<String> obstacle(CommandOutcome outcome) {
+    List<String> replaced = parse(outcome.output());
+    if (!replaced.isEmpty()) {
+      return Optional.of(describe(replaced));
+    }
+    return outcome instanceof CommandOutcome.Exited exited && exited.code() == 0
+        ? Optional.empty()
+        : Optional.of("the check of " + Phrases.all(paths) + " did not finish");
   }
 
   public static String describe(List<String> replaced) {

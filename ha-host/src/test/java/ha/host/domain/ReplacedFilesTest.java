@@ -3,13 +3,25 @@ package ha.host.domain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.agents.command.CommandOutcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ReplacedFilesTest {
+  @Test
+  void aCheckThatHangsOrFailsIsAnObstacle() {
+    ReplacedFiles files = new ReplacedFiles(List.of("/srv/a.img"));
+
+    assertThat(files.obstacle(new CommandOutcome.Exited(0, "", Duration.ZERO))).isEmpty();
+    assertThat(files.obstacle(new CommandOutcome.Expired("", List.of(), List.of())))
+        .contains("the check of /srv/a.img did not finish");
+    assertThat(files.obstacle(new CommandOutcome.NotStarted("Cannot allocate memory"))).isPresent();
+  }
+
   @Test
   void onlyTheInodeThatQemuHasOpenCounts(@TempDir Path directory) throws Exception {
     Path disk = Files.writeString(directory.resolve("web disk.raw"), "data");

@@ -11,7 +11,7 @@ import java.util.List;
 /** Checks that a guest on this node still writes to the files at the paths of its disks. */
 public record GuestDiskFiles(StorageTools tools, VmRecord vm) {
   /** A guest that starts or stops has not opened its files for a moment. */
-  private static final Duration CONFIRMATION = Duration.ofSeconds(20);
+  public static final Duration CONFIRMATION = Duration.ofSeconds(20);
 
   /** Empty if the VM does not run here. */
   public List<String> replaced() throws IOException, InterruptedException {
@@ -22,7 +22,8 @@ public record GuestDiskFiles(StorageTools tools, VmRecord vm) {
     return replacedNow();
   }
 
-  private List<String> replacedNow() throws IOException, InterruptedException {
+  /** The result needs a second check after {@link #CONFIRMATION}. */
+  public List<String> replacedNow() throws IOException, InterruptedException {
     ReplacedFiles files =
         new VmHotplug(tools, vm)
             .running()

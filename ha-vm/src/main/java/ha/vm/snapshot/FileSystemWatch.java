@@ -19,11 +19,13 @@ import ha.model.volume.VolumeSnapshot;
 import ha.storage.host.MountedFiles;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
+import ha.storage.host.WaitClock;
 import ha.storage.job.ManagedVolumeProblems.FileSystemLow;
 import ha.vm.host.GuestDiskFiles;
 import ha.vm.snapshot.SnapshotProblems.DiskFileReplaced;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,20 +109,42 @@ public record FileSystemWatch(
                     .map(String::valueOf)));
   }
 
-  /** A hypervisor that does not answer keeps its last report. */
+  /** All VMs share one wait, so that many affected VMs do not delay the other checks. */
   public void reportReplacedFiles(ClusterRecord record) throws InterruptedException {
-    Map<String, String> own = record.attributes().getOrDefault(self, new TreeMap<>());
+    List<VmRecord> suspects = new ArrayList<>();
     for (VmRecord vm : record.vms()) {
-      String name = DiskFileReplaced.attribute(vm.name());
-      try {
-        boolean runsOnFiles =
-            own.containsKey(RunningVm.attribute(vm.name())) && vm.spec().fileSystem().isPresent();
-        List<String> replaced =
-            runsOnFiles ? new GuestDiskFiles(new StorageTools(host), vm).replaced() : List.of();
-        attributes.set(name, replaced.stream().findFirst());
-      } catch (IOException e) {
-        LOG.warn("cannot check the disk files of {}: {}", vm.name(), e.getMessage());
+      Optional<List<String>> replaced = replacedFiles(record, vm);
+      if (replaced.filter(List::isEmpty).isPresent()) {
+        attributes.set(DiskFileReplaced.attribute(vm.name()), Optional.empty());
+      } else if (replaced.isPresent()) {
+        suspects.add(vm);
       }
+    }
+    if (!suspects.isEmpty()) {
+      WaitClock.current().sleep(GuestDiskFiles.CONFIRMATION);
+    }
+    for (VmRecord vm : suspects) {
+      replacedFiles(record, vm)
+          .ifPresent(paths ->
+              attributes.set(DiskFileReplaced.attribute(vm.name()), paths.stream().findFirst()));
+    }
+  }
+
+  /** Empty if the hypervisor does not answer. The VM then keeps its last report. */
+  private Optional<List<String>> replacedFiles(ClusterRecord record, VmRecord vm)
+      throws InterruptedException {
+    boolean runsOnFiles =
+        record
+                .attributes()
+                .getOrDefault(self, new TreeMap<>())
+                .containsKey(RunningVm.attribute(vm.name()))
+            && vm.spec().fileSystem().isPresent();
+    try {
+      return Optional.of(
+          runsOnFiles ? new GuestDiskFiles(new StorageTools(host), vm).replacedNow() : List.of());
+    } catch (IOException e) {
+      LOG.warn("cannot check the disk files of {}: {}", vm.name(), e.getMessage());
+      return Optional.empty();
     }
   }
 

@@ -14,6 +14,7 @@ import ha.model.Sizes;
 import ha.model.job.ExportDetail;
 import ha.model.job.ImageDetail;
 import ha.model.job.Job;
+import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
@@ -273,9 +274,18 @@ final class JobView {
       case DRILL -> "the drill has passed; for its report, run: hactl drill --report";
       case REHEARSAL -> "the rehearsal has passed";
       case EXPORT_VM -> exported(job.plan().detail(ExportDetail.class).orElseThrow());
-      case REMOVE -> name + " and its data were deleted";
+      case REMOVE ->
+          name
+              + (keepsFiles(job.plan())
+                  ? " was removed, but its files remain on the file system"
+                  : " and its data were deleted");
       case BENCH -> "the benchmark is complete, and its scratch volumes were deleted";
     };
+  }
+
+  private static boolean keepsFiles(JobPlan plan) {
+    return plan.volumes().stream().anyMatch(ManagedVolume::hasFiles)
+        && plan.steps().stream().noneMatch(step -> step.action() == JobAction.DELETE_FILES);
   }
 
   private static String patched(PatchDetail patch) {

@@ -53,6 +53,7 @@ final class ProblemEffects {
           onEither(MIGRATION, ResourceProblems.LiveMigrationFailed.class),
           onEither(FAILOVER, SnapshotProblems.DiskFileReplaced.class),
           onEither(MIGRATION, SnapshotProblems.DiskFileReplaced.class),
+          onEither(RESTORE, SnapshotProblems.DiskFileReplaced.class),
           onEither(RESTORE, NodeProblems.BackupAccessFailed.class),
           onEither(RESTORE, BackupProblems.BackupMissed.class),
           onEither(RESTORE, BackupProblems.LastBackupFailed.class),
