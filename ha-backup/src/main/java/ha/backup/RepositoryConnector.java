@@ -135,8 +135,8 @@ public record RepositoryConnector(ResticRepositories repositories, Duration time
   private static void requireCreatable(
       RepositoryAddress address, RepositorySetup setup, Map<String, String> files)
       throws IOException, Refusal {
-    if (address.type() == RepositoryType.DIRECTORY) {
-      requireSuitable(Path.of(address.text()), setup.localDisk());
+    if (address.directory().isPresent()) {
+      requireSuitable(Path.of(address.directory().get()), setup.localDisk());
     }
     String password = files.getOrDefault(CredentialFile.PASSWORD.fileName(), "");
     if (password.strip().length() < MIN_PASSWORD_LENGTH) {

@@ -119,5 +119,8 @@ public final class Formats {
   /** From this format on, the disks of a VM may be files on a file system. */
   public static final int DISK_FILES = 10;
 
+  /** From this format on, the servers may mount the NFS share of the backup repository. */
+  public static final int NFS_BACKUPS = 10;
+
   private Formats() {}
 }

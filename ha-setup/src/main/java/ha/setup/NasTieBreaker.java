@@ -2,8 +2,8 @@ package ha.setup;
 
 import ha.agents.filesystem.NfsMount;
 import ha.fencing.disk.FenceDisk;
+import ha.model.NfsShare;
 import ha.model.definition.Definitions;
-import ha.model.definition.NfsShare;
 import ha.model.definition.PairTopology;
 import ha.setup.preflight.SetupCode;
 import java.io.IOException;
@@ -38,7 +38,7 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
     String before = cluster.read();
     Definitions definitions = NodeAdmission.read(before);
     if (definitions.fenceDevices().values().stream()
-        .anyMatch(device -> NfsShare.of(device).equals(Optional.of(share)))) {
+        .anyMatch(device -> device.nfsShare().equals(Optional.of(share)))) {
       return;
     }
     requireSuitable(definitions);

@@ -2,7 +2,6 @@ package ha.backup.restic;
 
 import ha.model.Phrases;
 import ha.model.backup.RepositoryAddress;
-import ha.model.backup.RepositoryAddress.RepositoryType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -30,12 +29,12 @@ record DamagedFiles(RepositoryAddress repository) {
     if (ids.isEmpty()) {
       return;
     }
-    if (repository.type() != RepositoryType.DIRECTORY) {
+    if (repository.directory().isEmpty()) {
       throw new IOException(
           "restic cannot remove some damaged files from a remote repository; move the files whose names start with %s out of its directory '%s', and repeat the command"
               .formatted(Phrases.any(List.copyOf(ids)), directory));
     }
-    Path root = Path.of(repository.text());
+    Path root = Path.of(repository.directory().orElseThrow());
     Path aside = Files.createDirectories(root.resolve("damaged"));
     for (String id : ids) {
       Path parent =

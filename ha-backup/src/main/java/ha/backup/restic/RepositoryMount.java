@@ -15,7 +15,8 @@ public record RepositoryMount(Restic restic, Path mountPoint) {
   public static final int NOT_MOUNTED = 12;
 
   /** The command for the script {@code name}, which is a resource beside {@code owner}. */
-  public Command script(Class<?> owner, String name, List<String> arguments) throws IOException {
+  public Command script(Class<?> owner, String name, List<String> arguments)
+      throws IOException, InterruptedException {
     // A lock would remain whenever the script is killed.
     Command mount = restic.command("--no-lock", "mount");
     String text = Keys.text(RepositoryMount.class, "mount.sh") + Keys.text(owner, name);

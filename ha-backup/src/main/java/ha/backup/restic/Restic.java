@@ -4,8 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import ha.agents.command.Command;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
+import ha.agents.filesystem.NfsMount;
 import ha.backup.restic.ResticException.ResticFailure;
 import ha.model.MonoTime;
+import ha.model.NfsShare;
 import ha.model.backup.BackupFile;
 import ha.model.backup.BackupManifest;
 import ha.model.backup.BackupSubject;
@@ -84,8 +86,8 @@ public final class Restic implements BackupRepository {
   }
 
   /** The command line for an operation that this class lacks, such as {@code mount}. */
-  public Command command(String... arguments) throws IOException {
-    return lines.command(List.of(arguments), ROOT);
+  public Command command(String... arguments) throws IOException, InterruptedException {
+    return mounted().command(List.of(arguments), ROOT);
   }
 
   /** Creates the repository. restic refuses to overwrite an existing one. */
@@ -113,7 +115,8 @@ public final class Restic implements BackupRepository {
     // restic's errors do not always show which of the two has failed.
     RepositoryAddress either = new RepositoryAddress(source.address() + " or " + address());
     try (ResticProcess process =
-        new ResticProcess(either, commands.open(source.lines.into(lines, arguments)), _ -> {})) {
+        new ResticProcess(
+            either, commands.open(source.mounted().into(lines, arguments)), _ -> {})) {
       return finish(process, STALL_TIMEOUT);
     }
   }
@@ -423,7 +426,7 @@ public final class Restic implements BackupRepository {
   String run(List<String> arguments, Consumer<String> errors)
       throws IOException, InterruptedException {
     try (ResticProcess process =
-        new ResticProcess(address(), commands.open(lines.command(arguments, ROOT)), errors)) {
+        new ResticProcess(address(), commands.open(mounted().command(arguments, ROOT)), errors)) {
       return finish(process, STALL_TIMEOUT);
     }
   }
@@ -473,9 +476,25 @@ public final class Restic implements BackupRepository {
     return ResticException.of(address(), ssh + "\n" + errors, ResticFailure.UNREACHABLE, "ssh");
   }
 
-  private ResticProcess start(Path directory, List<String> arguments) throws IOException {
+  private ResticProcess start(Path directory, List<String> arguments)
+      throws IOException, InterruptedException {
     return new ResticProcess(
-        address(), commands.open(lines.command(arguments, directory)), _ -> {});
+        address(), commands.open(mounted().command(arguments, directory)), _ -> {});
+  }
+
+  /** Mounts the repository's share, if it has one. */
+  private ResticCommands mounted() throws IOException, InterruptedException {
+    Optional<NfsShare> share = address().share();
+    try {
+      if (share.isPresent()) {
+        new NfsMount(ROOT, commands).ensureForBackups(share.get());
+      }
+    } catch (IOException e) {
+      throw new ResticException(
+          ResticFailure.UNREACHABLE,
+          e.getMessage() + "; check the NAS, its export and the network");
+    }
+    return lines;
   }
 
   static <T> T json(String text, Class<T> type) throws IOException {

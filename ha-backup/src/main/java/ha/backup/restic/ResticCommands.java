@@ -30,7 +30,7 @@ record ResticCommands(RepositoryAddress address, Path credentials, Path work) {
   /** A command that reads this repository and writes to {@code target}, which is a directory. */
   Command into(ResticCommands target, List<String> arguments) throws IOException {
     List<String> words = new ArrayList<>(arguments);
-    words.add("--from-repo=" + address);
+    words.add("--from-repo=" + address.forRestic());
     words.add("--from-password-file=" + file(CredentialFile.PASSWORD));
     return command(target, words, work);
   }
@@ -40,7 +40,7 @@ record ResticCommands(RepositoryAddress address, Path credentials, Path work) {
     var _ = secret(CredentialFile.PASSWORD);
     PrivateFiles.makeDirectory(work.resolve("tmp"));
     List<String> words = new ArrayList<>(List.of("restic"));
-    words.add("--repo=" + main.address);
+    words.add("--repo=" + main.address.forRestic());
     words.add("--password-file=" + main.file(CredentialFile.PASSWORD));
     // A cache would hide damaged files until a new server needs them. Only the list uses one.
     words.add(

@@ -6,11 +6,11 @@ import ha.fencing.disk.DiskDeviceFactory;
 import ha.fencing.disk.DiskRuntime;
 import ha.fencing.disk.DiskSlotPoller;
 import ha.model.Incarnation;
+import ha.model.NfsShare;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
-import ha.model.definition.NfsShare;
 import ha.model.ledger.FenceDiskAccess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ public final class FenceDisks {
   }
 
   private static void mount(FenceDeviceDefinition device) throws IOException, InterruptedException {
-    Optional<NfsShare> share = NfsShare.of(device);
+    Optional<NfsShare> share = device.nfsShare();
     if (share.isPresent()) {
       NfsMount.system().ensure(share.get(), DiskDeviceFactory.allowsNfs4(device));
     }

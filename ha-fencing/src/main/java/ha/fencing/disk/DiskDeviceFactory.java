@@ -4,10 +4,10 @@ import ha.fencing.device.DeviceBuild;
 import ha.fencing.device.DeviceFactory;
 import ha.fencing.device.DeviceParameters;
 import ha.model.Incarnation;
+import ha.model.NfsShare;
 import ha.model.NodeName;
 import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.FenceDeviceDefinition;
-import ha.model.definition.NfsShare;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -66,6 +66,6 @@ public record DiskDeviceFactory(
 
   private static DeviceParameters parameters(FenceDeviceDefinition definition) {
     return new DeviceParameters(
-        definition, Path.of(NfsShare.of(definition).map(NfsShare::mountPoint).orElse("/")));
+        definition, Path.of(definition.nfsShare().map(NfsShare::mountPoint).orElse("/")));
   }
 }

@@ -1,5 +1,6 @@
 package ha.model.backup;
 
+import ha.model.NfsShare;
 import ha.model.Sha256;
 import java.util.List;
 import java.util.Optional;
@@ -7,11 +8,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The location of a restic repository, in restic's syntax. It cannot contain a password. */
+/**
+ * The location of a restic repository, in restic's syntax or as an NFS share. It cannot contain a
+ * password.
+ */
 public record RepositoryAddress(String text) {
   public static final String EXPECTED =
-      "/DIRECTORY, sftp:USER@HOST:/PATH, sftp://USER@HOST:PORT//PATH or s3:https://HOST/BUCKET,"
-          + " without a password";
+      "/DIRECTORY, nfs:HOST:/SHARE, sftp:USER@HOST:/PATH, sftp://USER@HOST:PORT//PATH or"
+          + " s3:https://HOST/BUCKET, without a password";
+
+  private static final String NFS_PREFIX = "nfs:";
+
+  /** A share may also have a fence disk and other files. */
+  private static final String NFS_DIRECTORY = "ha-backups";
 
   private static final String PATH = "[\\w.+@=~/-]+";
   private static final String HOST = "[A-Za-z0-9][\\w.-]*";
@@ -28,6 +37,7 @@ public record RepositoryAddress(String text) {
   /** The kinds of storage. */
   public enum RepositoryType {
     DIRECTORY,
+    NFS,
     SFTP,
     S3
   }
@@ -58,11 +68,39 @@ public record RepositoryAddress(String text) {
   public static Optional<RepositoryAddress> parse(String text) {
     boolean valid =
         text.length() <= 1000
-            && Stream.of(DIRECTORY, SFTP, SFTP_URL, S3).anyMatch(p -> p.matcher(text).matches());
+            && (new RepositoryAddress(text).share().isPresent()
+                || Stream.of(DIRECTORY, SFTP, SFTP_URL, S3)
+                    .anyMatch(p -> p.matcher(text).matches()));
     return valid ? Optional.of(new RepositoryAddress(text)) : Optional.empty();
   }
 
+  public static RepositoryAddress on(NfsShare share) {
+    return new RepositoryAddress(NFS_PREFIX + share);
+  }
+
+  /** The share that each server mounts itself. */
+  public Optional<NfsShare> share() {
+    return text.startsWith(NFS_PREFIX)
+        ? NfsShare.parse(text.substring(NFS_PREFIX.length()))
+        : Optional.empty();
+  }
+
+  /** The repository's directory on a server; empty if restic connects to the storage itself. */
+  public Optional<String> directory() {
+    return type() == RepositoryType.DIRECTORY
+        ? Optional.of(text)
+        : share().map(share -> share.backupMountPoint() + "/" + NFS_DIRECTORY);
+  }
+
+  /** The value of restic's option {@code --repo}. */
+  public String forRestic() {
+    return directory().orElse(text);
+  }
+
   public RepositoryType type() {
+    if (text.startsWith(NFS_PREFIX)) {
+      return RepositoryType.NFS;
+    }
     return text.startsWith("sftp:")
         ? RepositoryType.SFTP
         : text.startsWith("s3:") ? RepositoryType.S3 : RepositoryType.DIRECTORY;

@@ -3,6 +3,7 @@ package ha.model.definition;
 import ha.model.DeviceId;
 import ha.model.Durations;
 import ha.model.FixedMap;
+import ha.model.NfsShare;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
@@ -58,5 +59,12 @@ public record FenceDeviceDefinition(
     return has(DeviceTrait.GUESSES_SYSTEM)
         && !parameters.containsKey("systems-uri")
         && !parameters.containsKey("systems_uri");
+  }
+
+  /** Present for a fence disk on an NFS share. */
+  public Optional<NfsShare> nfsShare() {
+    return Optional.ofNullable(parameters.get(NfsShare.PARAMETER))
+        .filter(_ -> has(DeviceTrait.MESSAGE_DISK))
+        .flatMap(NfsShare::parse);
   }
 }

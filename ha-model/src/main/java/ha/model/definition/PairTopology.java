@@ -50,9 +50,12 @@ public final class PairTopology {
         && fallback(definitions) == Fallback.TIE_BREAKER
         && definitions.cluster().lastMan()
         && !definitions.clusterOption(OptionNames.Cluster.FENCING).equals(Optional.of("false"))
-        && servers(definitions).stream()
-            .allMatch(node ->
-                levels(definitions, node).anyMatch(level -> switchesPower(definitions, level)));
+        && servers(definitions).stream().allMatch(node -> hasPowerLevel(definitions, node));
+  }
+
+  /** Whether the node can be fenced without its own watchdog. */
+  public static boolean hasPowerLevel(Definitions definitions, NodeDefinition node) {
+    return levels(definitions, node).anyMatch(level -> switchesPower(definitions, level));
   }
 
   private static boolean switchesPower(Definitions definitions, FencingLevel level) {

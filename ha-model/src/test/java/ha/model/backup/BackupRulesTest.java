@@ -45,6 +45,15 @@ class BackupRulesTest {
   }
 
   @Test
+  void aRepositoryOnAShareIsADirectoryForRestic() {
+    RepositoryAddress address = RepositoryAddress.parse("nfs:nas:/volume1/my share").orElseThrow();
+
+    assertThat(address.forRestic()).isEqualTo("/run/had-backup/nas:volume1:my%share/ha-backups");
+    assertThat(RepositoryAddress.parse("nfs:nas:volume1")).isEmpty();
+    assertThat(RepositoryAddress.parse("nfs:-o:/x")).isEmpty();
+  }
+
+  @Test
   void theSectionHasDefaults() {
     assertThat(settings("").schedule()).contains("0 0 2 * * ?");
     assertThat(settings("").keep()).isEqualTo(new Retention(3, 7, 4, 6));

@@ -89,8 +89,8 @@ final class SetUpBackupCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "REPOSITORY",
       description =
-          "A directory that all servers mount, sftp:USER@HOST:/PATH or s3:https://HOST/BUCKET."
-              + " Default: the configured one.")
+          "nfs:HOST:/SHARE, a directory that all servers mount, sftp:USER@HOST:/PATH or"
+              + " s3:https://HOST/BUCKET. Default: the configured one.")
   private @Nullable String repository;
 
   @Mixin private final BackupCredentialOptions credentials = new BackupCredentialOptions();

@@ -85,6 +85,9 @@ final class BackupReader {
           RepositoryAddress.EXPECTED,
           "use a value such as sftp:backup@nas:/srv/backup");
     }
+    address
+        .filter(known -> known.share().isPresent())
+        .ifPresent(known -> fields.context.findings.uses(known.text(), Formats.NFS_BACKUPS));
     return address;
   }
 

@@ -1,10 +1,10 @@
-package ha.model.definition;
+package ha.model;
 
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An NFS share with a fence disk, which each node mounts itself. */
+/** An NFS share with a fence disk or with backups, which each node mounts itself. */
 public record NfsShare(String host, String export) {
   public static final String PARAMETER = "nfs";
   public static final String VERSION_4_PARAMETER = "nfs4-fallback";
@@ -19,15 +19,18 @@ public record NfsShare(String host, String export) {
         .map(parts -> new NfsShare(parts.group(1), parts.group(2)));
   }
 
-  public static Optional<NfsShare> of(FenceDeviceDefinition device) {
-    return Optional.ofNullable(device.parameters().get(PARAMETER))
-        .filter(_ -> device.has(DeviceTrait.MESSAGE_DISK))
-        .flatMap(NfsShare::parse);
-  }
-
   /** Each share has its own directory, so a changed configuration never uses the old mount. */
   public String mountPoint() {
-    return "/run/had-nfs/" + host + export.replace('/', ':').replace(' ', '%');
+    return "/run/had-nfs/" + directoryName();
+  }
+
+  /** Backups need other mount options than a fence disk. */
+  public String backupMountPoint() {
+    return "/run/had-backup/" + directoryName();
+  }
+
+  private String directoryName() {
+    return host + export.replace('/', ':').replace(' ', '%');
   }
 
   @Override
