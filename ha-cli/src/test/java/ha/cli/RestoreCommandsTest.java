@@ -34,11 +34,13 @@ import ha.model.job.RestoreTestDetail;
 import ha.model.ledger.Revision;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
+import ha.model.volume.VolumeFiles;
 import ha.model.yaml.YamlReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,22 @@ class RestoreCommandsTest extends CommandTest {
         .on(
             Endpoints.START_JOB,
             job -> new JobAnswer(Optional.of(done((RestoreRequest) job.request())), "", List.of()));
+  }
+
+  @Test
+  void aRemovalThatLeavesFilesDoesNotClaimToHaveDeletedThem() {
+    ResourceId name = new ResourceId("web-disk");
+    VolumeFiles place =
+        new VolumeFiles(
+            new ResourceId("images"), "/srv/xen", "ocfs2", new TreeMap<>(), new TreeMap<>());
+    JobPlan plan =
+        SampleJobs.plan(
+            JobPlan.JobKind.REMOVE,
+            List.of(ManagedVolume.ofFile(name, "id", 1 << 20, place)),
+            new JobStep(JobAction.FORGET, name, List.of()));
+    daemon().on(Endpoints.JOBS, _ -> new JobList(List.of(SampleJobs.job(7, plan, JobState.DONE))));
+
+    assertThat(run().width(200).hactl("jobs", "wait", "7").out()).contains("its files remain");
   }
 
   @Test

@@ -1,12 +1,9 @@
 package ha.setup;
 
-import ha.model.system.SecretFile;
 import ha.model.yaml.YamlReader;
 import ha.setup.preflight.HostFacts;
-import ha.setup.preflight.SetupCode;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Asks for the address and the credentials of this host's BMC. */
 final class BmcQuestions {
@@ -42,39 +39,27 @@ final class BmcQuestions {
 
   /** Asks the questions. A repeated call offers the previous answers as defaults. */
   BmcAccess ask() throws SetupFailure {
-    String address = questions.ask("bmc-address", last.address(), BmcQuestions::needed);
-    String account = questions.ask("bmc-account", last.account(), answer -> "");
-    last = new BmcAccess(address, account, password(account));
-    return last;
+    return login(questions.ask("bmc-address", last.address(), SetupQuestions::needed));
   }
 
-  private static String needed(String answer) {
-    return answer.isEmpty() ? "an answer is needed" : "";
-  }
-
-  private String password(String account) throws SetupFailure {
-    String former = last.password();
+  /** Like {@link #ask}, but the user may have no BMC. */
+  Optional<BmcAccess> askOptional() throws SetupFailure {
     if (questions.prepared()) {
-      if (!former.isEmpty() && questions.written("bmc-password-file").isEmpty()) {
-        return former;
-      }
-      Path file = Path.of(questions.ask("bmc-password-file", "", BmcQuestions::needed));
-      try {
-        return new String(SecretFile.read(file), StandardCharsets.UTF_8);
-      } catch (SecretFile.Unusable e) {
-        throw new SetupFailure(
-            SetupCode.SETUP_FILE_ERROR,
-            String.valueOf(e.getMessage()),
-            "fix the problem and run the command again");
-      }
+      boolean given =
+          !last.password().isEmpty()
+              || Stream.of("bmc-address", "bmc-password-file")
+                  .anyMatch(key -> questions.written(key).isPresent());
+      return given ? Optional.of(ask()) : Optional.empty();
     }
-    String hint = former.isEmpty() ? "" : " [as before]";
-    while (true) {
-      String typed =
-          questions.dialogue().askHidden("Password of " + account + hint + " (input is hidden): ");
-      if (!typed.isEmpty() || !former.isEmpty()) {
-        return typed.isEmpty() ? former : typed;
-      }
-    }
+    String address = questions.askOptional("bmc-address", last.address(), _ -> "");
+    return address.isEmpty() ? Optional.empty() : Optional.of(login(address));
+  }
+
+  private BmcAccess login(String address) throws SetupFailure {
+    String account = questions.ask("bmc-account", last.account(), answer -> "");
+    String password =
+        questions.secret("bmc-password-file", "Password of " + account, last.password());
+    last = new BmcAccess(address, account, password);
+    return last;
   }
 }

@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -24,13 +25,27 @@ public record FirstServer(SetupQuestions questions, NewNode machine, HostFacts h
   /** The initial cluster configuration, in the directory of {@code had.yaml}. */
   public static final String DEFINITIONS = "cluster.yaml";
 
+  private static final String HEADER = "# Created by hactl init.";
+
+  /** Whether the setup asks for this server's BMC. */
+  public enum BmcNeed {
+    REQUIRED,
+    /** A single server is never fenced. */
+    OPTIONAL,
+    NONE
+  }
+
   /**
    * Asks the questions, with earlier answers as defaults, and writes the files. The configuration
    * is written last, so its presence means that the other files exist.
    */
-  public void prepare() throws SetupFailure {
+  public void prepare(BmcNeed need, boolean asksForService) throws SetupFailure {
     Optional<String> before = machine.read(DEFINITIONS);
-    String text = before.isPresent() ? again(before.get()) : first();
+    String text = before.isPresent() ? before.get() : first();
+    if (isGenerated(text)) {
+      text = withBmc(before.isPresent() ? again(text) : text, need);
+      text = asksForService ? withService(text) : text;
+    }
     machine.makeKey();
     if (before.isEmpty() || machine.read("had.yaml").isEmpty()) {
       machine.keep(nodeFile(here.name()));
@@ -39,48 +54,74 @@ public record FirstServer(SetupQuestions questions, NewNode machine, HostFacts h
     questions.discardDraft();
   }
 
+  /** Asks for the BMC of a single server that has no fence device yet. */
+  public void addBmc(ClusterYaml cluster) throws SetupFailure {
+    String text = cluster.read();
+    Definitions definitions = NodeAdmission.read(text);
+    if (definitions.servers().size() == 1 && FenceMethod.of(definitions, here.name()).isEmpty()) {
+      cluster.write(withBmc(text, BmcNeed.REQUIRED), "the BMC of " + here.name());
+    }
+  }
+
   private String first() throws SetupFailure {
     String cluster = questions.ask("cluster", "", FirstServer::nameObjection);
-    List<String> links = words(askLinks(proposedLinks(), this::linksObjection));
-    BmcAccess bmc = bmc();
-    return definitions(cluster, links, bmc, service(new FirstService("", List.of())).text());
+    return definitions(cluster, words(askLinks(proposedLinks(), this::linksObjection)));
+  }
+
+  private boolean isGenerated(String text) throws SetupFailure {
+    Definitions known = NodeAdmission.read(text);
+    return known.nodes().containsKey(new NodeName(here.name()))
+        && (!NodeYaml.device(known, here.name()).address().isEmpty()
+            || (text.startsWith(HEADER) && FenceMethod.of(known, here.name()).isEmpty()));
   }
 
   /** Changes only the answered values, because the user may have edited the file. */
   private String again(String text) throws SetupFailure {
     Definitions known = NodeAdmission.read(text);
-    var own = known.nodes().get(new NodeName(here.name()));
-    if (own == null || NodeYaml.device(known, here.name()).address().isEmpty()) {
-      return text; // It was written by hand.
-    }
     if (!questions.prepared()) {
       questions.dialogue().say("Previous answers are shown. Press Enter to keep an answer:");
     }
     String name = known.cluster().name();
     String cluster = questions.ask("cluster", name, FirstServer::nameObjection);
-    String former = String.join(", ", own.links());
+    String former =
+        String.join(
+            ", ", Objects.requireNonNull(known.nodes().get(new NodeName(here.name()))).links());
     String links = askLinks(former, a -> a.equals(former) ? "" : linksObjection(a));
-    String changed = NodeYaml.withDevice(text, here.name(), bmc());
+    String changed = text;
     if (!cluster.equals(name)) {
       changed = YamlEdit.replace(changed, List.of("cluster", "name"), YamlEdit.value(cluster));
     }
-    if (!links.equals(former)) {
-      changed = NodeYaml.withLinks(changed, here.name(), words(links));
+    return links.equals(former) ? changed : NodeYaml.withLinks(changed, here.name(), words(links));
+  }
+
+  /** Without a BMC, fencing is off until the second server joins. */
+  private String withBmc(String text, BmcNeed need) throws SetupFailure {
+    BmcQuestions bmcQuestions = BmcQuestions.of(questions, machine, here, "");
+    Optional<BmcAccess> bmc =
+        switch (need) {
+          case REQUIRED -> Optional.of(bmcQuestions.ask());
+          case OPTIONAL -> bmcQuestions.askOptional();
+          case NONE -> Optional.empty();
+        };
+    if (bmc.isEmpty()) {
+      return NodeYaml.withoutBmcs(NodeYaml.withFencing(text, false));
     }
+    machine.keep(new SetupFile(secretOf(here.name()), bmc.get().password() + "\n"));
+    boolean isNew = NodeYaml.device(NodeAdmission.read(text), here.name()).address().isEmpty();
+    String changed = NodeYaml.withBmc(text, here.name(), bmc.get());
+    return isNew ? NodeYaml.withFencing(changed, true) : changed;
+  }
+
+  private String withService(String text) throws SetupFailure {
+    Definitions known = NodeAdmission.read(text);
     FirstService service = FirstService.in(known);
     String section = service.text();
     if (section.isEmpty() && known.resources().isEmpty()) {
-      return changed + service(service).text();
+      return text + service(service).text();
     }
-    return !section.isEmpty() && changed.contains(section)
-        ? changed.replace(section, service(service).text())
-        : changed;
-  }
-
-  private BmcAccess bmc() throws SetupFailure {
-    BmcAccess bmc = BmcQuestions.of(questions, machine, here, "").ask();
-    machine.keep(new SetupFile(secretOf(here.name()), bmc.password() + "\n"));
-    return bmc;
+    return !section.isEmpty() && text.contains(section)
+        ? text.replace(section, service(service).text())
+        : text;
   }
 
   private FirstService service(FirstService former) throws SetupFailure {
@@ -140,8 +181,8 @@ public record FirstServer(SetupQuestions questions, NewNode machine, HostFacts h
   }
 
   /** The YAML of a node entry. */
-  static String node(String name, List<String> links) {
-    return "{links: [" + String.join(", ", links) + "], fence: [" + name + "-bmc]}";
+  static String node(List<String> links) {
+    return "{links: [" + String.join(", ", links) + "]}";
   }
 
   /** The YAML of a node's fence device. */
@@ -155,26 +196,15 @@ public record FirstServer(SetupQuestions questions, NewNode machine, HostFacts h
         + "}";
   }
 
-  private String definitions(String cluster, List<String> links, BmcAccess bmc, String resources) {
+  private String definitions(String cluster, List<String> links) {
     return """
-    # Created by hactl init. Once the cluster runs, its nodes store the configuration. View it with
+    %s Once the cluster runs, its nodes store the configuration. View it with
     # hactl config show, and change it with hactl apply.
     cluster: {name: %s, takeover-window: 45s, hanging-disk-timeout: 3min, rehearsal: weekly}
-
     nodes:
       %s: %s
-
-    fence-devices:
-      %s-bmc: %s
-    %s\
     """
-        .formatted(
-            YamlEdit.value(cluster),
-            here.name(),
-            node(here.name(), links),
-            here.name(),
-            device(here.name(), bmc),
-            resources);
+        .formatted(HEADER, YamlEdit.value(cluster), here.name(), node(links));
   }
 
   private String askLinks(String proposal, UnaryOperator<String> objection) throws SetupFailure {

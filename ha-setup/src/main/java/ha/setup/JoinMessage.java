@@ -32,8 +32,20 @@ public sealed interface JoinMessage {
    * Host: the secret is correct, and the user is being asked to accept the applicant.
    *
    * @param account the account name on the host's BMC
+   * @param withoutBmc present if the applicant is fenced in another way
+   * @param vms present if the applicant is to be prepared for VMs
    */
-  record Known(String cluster, HostFacts facts, String account) implements JoinMessage {}
+  record Known(
+      String cluster,
+      HostFacts facts,
+      String account,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> withoutBmc,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> vms)
+      implements JoinMessage {
+    public Known(String cluster, HostFacts facts, String account) {
+      this(cluster, facts, account, Optional.empty(), Optional.empty());
+    }
+  }
 
   /** Either side: aborts the join, with a reason. */
   record Refused(String why, String remedy) implements JoinMessage {}

@@ -56,8 +56,15 @@ public final class JoiningServer {
         ReceivedFiles received = new ReceivedFiles(machine, dialogue)) {
       String host = client.host().facts().name();
       dialogue.well(host + " created this code for the cluster " + client.host().cluster());
+      if (client.host().vms().isPresent()) {
+        machine.prepareForVms(questions, 2, false);
+      } else {
+        machine.survey().adviceToLoadSoftdog().ifPresent(dialogue::concern);
+        machine.vmReadiness().forEach(dialogue::say);
+      }
       BmcQuestions bmc = BmcQuestions.of(questions, machine, here, client.host().account());
-      BmcAccess told = bmc.ask();
+      BmcAccess told =
+          client.host().withoutBmc().isPresent() ? new BmcAccess("", "", "") : bmc.ask();
       dialogue.say(
           host
               + " is asking whether this server may join. Confirm the request in that server's"

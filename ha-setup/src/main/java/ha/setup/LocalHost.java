@@ -20,6 +20,7 @@ import ha.model.yaml.NodeConfigReader.InvalidNodeConfig;
 import ha.setup.JoinMessage.TryBmc;
 import ha.setup.preflight.BmcProbe;
 import ha.setup.preflight.HostPreflight;
+import ha.setup.preflight.HostPreparation;
 import ha.setup.preflight.LinkProbe;
 import ha.setup.preflight.LvmDevicesFile;
 import ha.setup.preflight.OtherManagers;
@@ -221,6 +222,17 @@ public record LocalHost(Path config) implements NewNode {
   @Override
   public Optional<PreflightIssue> findOldReplicas(Consumer<String> found) {
     return LvmDevicesFile.addReplicas(found);
+  }
+
+  @Override
+  public boolean hasProgram(String name) {
+    return VmReadiness.isInstalledHere(name);
+  }
+
+  @Override
+  public void prepareForVms(SetupQuestions questions, int number, boolean isNode)
+      throws SetupFailure {
+    new VmHostQuestions(questions, HostPreparation.here(), number).run(isNode);
   }
 
   @Override

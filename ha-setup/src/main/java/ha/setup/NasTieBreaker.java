@@ -34,12 +34,27 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
         NfsMount.system());
   }
 
+  /** Empty if the answer is empty or a share. */
+  public static String objection(String answer) {
+    return answer.isEmpty() || NfsShare.parse(answer).isPresent()
+        ? ""
+        : "'" + answer + "' is not an NFS share; expected " + NfsShare.EXPECTED;
+  }
+
   public void addTo(ClusterYaml cluster, Instant now) throws SetupFailure {
     String before = cluster.read();
+    String after = addedTo(before, cluster, now);
+    if (!after.equals(before)) {
+      cluster.write(after, "fence through the NAS");
+    }
+  }
+
+  /** Creates the fence disk for the nodes in {@code before}, and returns the text that uses it. */
+  String addedTo(String before, ClusterYaml cluster, Instant now) throws SetupFailure {
     Definitions definitions = NodeAdmission.read(before);
     if (definitions.fenceDevices().values().stream()
         .anyMatch(device -> device.nfsShare().equals(Optional.of(share)))) {
-      return;
+      return before;
     }
     requireSuitable(definitions);
     // Two clusters with the same name may use one share.
@@ -73,7 +88,7 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
       throw new SetupFailure(
           SetupCode.NAS_UNUSABLE, "the setup was interrupted", "repeat the command");
     }
-    cluster.write(after, "fence through the NAS if the BMC does not answer");
+    return after;
   }
 
   private void requireSuitable(Definitions definitions) throws SetupFailure {

@@ -55,6 +55,16 @@ public interface NewNode {
     return Optional.empty();
   }
 
+  /** True if this program is installed. */
+  boolean hasProgram(String name);
+
+  /**
+   * Asks for the changes that VMs need on this host, and makes them.
+   *
+   * @param number 1 on the first server, and 2 on a joining one
+   */
+  void prepareForVms(SetupQuestions questions, int number, boolean isNode) throws SetupFailure;
+
   /** Starts the daemon, now and at each boot. */
   void startDaemon() throws SetupFailure;
 

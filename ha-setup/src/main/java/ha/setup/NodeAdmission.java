@@ -57,6 +57,7 @@ public final class NodeAdmission {
   private final boolean wantsToBeWitness;
   private final JoinConnection connection;
   private final JointCheckRunner checks;
+  private final JoinSettings settings;
 
   /** Handles one joining server. {@code here} has the facts of the local {@code machine}. */
   public NodeAdmission(
@@ -65,7 +66,9 @@ public final class NodeAdmission {
       HostFacts here,
       ClusterYaml cluster,
       InstantSource clock,
+      JoinSettings settings,
       JoinRequest applicant) {
+    this.settings = settings;
     this.questions = questions;
     this.machine = machine;
     this.here = here;
@@ -87,7 +90,13 @@ public final class NodeAdmission {
     }
     Definitions definitions = definitions();
     String account = NodeYaml.device(definitions, here.name()).account();
-    connection.say(new Known(definitions.cluster().name(), here, account));
+    connection.say(
+        new Known(
+            definitions.cluster().name(),
+            here,
+            account,
+            Optional.of(true).filter(_ -> !usesBmcs()),
+            Optional.of(true).filter(_ -> settings.vms())));
     if (cluster.misses(there.name())) {
       questions.dialogue().say(replacement());
     }
@@ -127,7 +136,20 @@ public final class NodeAdmission {
                 SetupCode.JOIN_REFUSED,
                 "this is the server that created the code",
                 "run the command on the other server"))
-        : PreflightIssue.refusal(cluster.against(there.name()));
+        : againstServer();
+  }
+
+  private Optional<PreflightIssue> againstServer() throws SetupFailure {
+    Optional<PreflightIssue> refusal = PreflightIssue.refusal(cluster.against(there.name()));
+    return refusal.isPresent() || usesBmcs() ? refusal : withoutBmc().obstacle();
+  }
+
+  private boolean usesBmcs() {
+    return settings.fencing() == FenceMethod.BMC;
+  }
+
+  private FencingWithoutBmc withoutBmc() {
+    return new FencingWithoutBmc(settings, cluster, here, there);
   }
 
   /** Adds the server as a node. The daemons run on both servers when this returns. */
@@ -151,7 +173,11 @@ public final class NodeAdmission {
     checks.check(
         "Each link carries full-size packets in both directions",
         () -> cluster.inForce() ? List.of(linksUntried()) : tryLinks(links));
-    String text = withCheckedBmcs(links);
+    String text =
+        usesBmcs()
+            ? withCheckedBmcs(links)
+            : withoutBmc()
+                .configuration(links, new OutletQuestions(questions, machine), clock.instant());
     Definitions definitions = read(text);
     checks.check(
         "No other program manages the cluster's resources",
@@ -200,6 +226,8 @@ public final class NodeAdmission {
   }
 
   private List<PreflightIssue> clocks() throws SetupFailure {
+    // The other server answers only after its own questions, which must not count as a delay.
+    var _ = connection.ask(new AskTime(), TimeTold.class, PERSON);
     Instant asked = clock.instant();
     Instant theirs = connection.ask(new AskTime(), TimeTold.class, WORK).time();
     return HostComparison.clocks(there.name(), asked, theirs, clock.instant());
@@ -282,7 +310,11 @@ public final class NodeAdmission {
       if (PreflightIssue.refusal(concerns).isEmpty()) {
         checks.check(here.name() + " can power off " + there.name(), () -> concerns);
         ownBmc(theirs);
-        String text = NodeYaml.withNode(cluster.read(), definitions(), there.name(), links, theirs);
+        String text =
+            NodeYaml.withBmc(
+                NodeYaml.withNode(cluster.read(), definitions(), there.name(), links),
+                there.name(),
+                theirs);
         return NodeYaml.withProtocol(text, there.name(), chosen.redfish());
       }
       PreflightIssue refusal = PreflightIssue.refusal(concerns).get();

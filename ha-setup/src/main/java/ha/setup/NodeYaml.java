@@ -1,5 +1,6 @@
 package ha.setup;
 
+import ha.fencing.FenceTopology;
 import ha.fencing.redfish.RedfishDeviceFactory;
 import ha.fencing.redfish.https.HttpsOrigin;
 import ha.model.DeviceId;
@@ -8,9 +9,11 @@ import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.ParameterKeys;
+import ha.model.yaml.syntax.Yaml;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,16 +88,86 @@ final class NodeYaml {
     return Stream.of(ofDevices, ofAlerts, ofBackups).flatMap(some -> some).distinct().toList();
   }
 
-  /** Adds or updates a node and its BMC. */
-  static String withNode(
-      String text, Definitions definitions, String node, List<String> links, BmcAccess bmc) {
-    String with =
-        definitions.nodes().containsKey(new NodeName(node))
-            ? withLinks(text, node, links)
-            : YamlEdit.add(text, "nodes", node, FirstServer.node(node, links));
-    return definitions.fenceDevices().containsKey(new DeviceId(node + "-bmc"))
-        ? withDevice(with, node, bmc)
-        : YamlEdit.add(with, "fence-devices", node + "-bmc", FirstServer.device(node, bmc));
+  /** Adds a node without a fence device, or updates its links. */
+  static String withNode(String text, Definitions definitions, String node, List<String> links) {
+    return definitions.nodes().containsKey(new NodeName(node))
+        ? withLinks(text, node, links)
+        : YamlEdit.add(text, "nodes", node, FirstServer.node(links));
+  }
+
+  /** Adds or updates a node's BMC. The text need not be a valid configuration yet. */
+  static String withBmc(String text, String node, BmcAccess bmc) {
+    String device = node + "-bmc";
+    if (has(text, "fence-devices", device)) {
+      return withDevice(text, node, bmc);
+    }
+    String added = YamlEdit.add(text, "fence-devices", device, FirstServer.device(node, bmc));
+    return has(text, "nodes", node, "fence")
+        ? added
+        : YamlEdit.set(added, List.of("nodes", node, "fence"), "[" + device + "]");
+  }
+
+  /** Removes the BMCs that an interrupted setup has configured. */
+  static String withoutBmcs(String text) throws SetupFailure {
+    String changed = text;
+    for (NodeName node : NodeAdmission.read(text).servers()) {
+      if (has(changed, "fence-devices", node + "-bmc")) {
+        changed =
+            without(
+                without(changed, "nodes", node.value(), "fence"), "fence-devices", node + "-bmc");
+      }
+    }
+    return NodeAdmission.read(changed).fenceDevices().isEmpty()
+        ? without(changed, "fence-devices")
+        : changed;
+  }
+
+  /** Adds a device as the last fencing level of a node. */
+  static String withLevel(String text, String node, DeviceId device) throws SetupFailure {
+    NodeName name = new NodeName(node);
+    List<List<DeviceId>> levels =
+        new ArrayList<>(FenceTopology.levels(NodeAdmission.read(text), name));
+    levels.add(List.of(device));
+    String changed = YamlEdit.set(text, List.of("nodes", node, "fence"), levels.toString());
+    if (!FenceTopology.levels(NodeAdmission.read(changed), name).equals(levels)) {
+      throw new SetupFailure(
+          SetupCode.SETUP_CONFIG_INVALID,
+          "cannot add a fencing level to "
+              + node
+              + ", because its levels are not all in its key 'fence'",
+          "add the device '" + device + "' as the last level of each server: hactl config edit");
+    }
+    return changed;
+  }
+
+  static String withFencing(String text, boolean on) throws SetupFailure {
+    return on
+        ? without(text, "cluster", "fencing")
+        : YamlEdit.set(text, List.of("cluster", "fencing"), "false");
+  }
+
+  private static boolean has(String text, String... path) {
+    Optional<Yaml> value = YamlEdit.of(text).map(YamlEdit::root);
+    for (String key : path) {
+      value =
+          value.stream()
+              .flatMap(parent -> parent.entries().stream())
+              .filter(entry -> entry.key().equals(key))
+              .map(Yaml.Entry::value)
+              .findFirst();
+    }
+    return value.isPresent();
+  }
+
+  private static String without(String text, String... path) throws SetupFailure {
+    try {
+      return has(text, path) ? YamlEdit.of(text).orElseThrow().remove(List.of(path)).text() : text;
+    } catch (YamlEdit.UnsafeEdit e) {
+      throw new SetupFailure(
+          SetupCode.SETUP_CONFIG_INVALID,
+          "cannot remove '" + e.getMessage() + "' without changing other settings",
+          "remove it manually, and repeat the command");
+    }
   }
 
   /** Replaces the links of an existing node. */

@@ -2,11 +2,13 @@ package ha.setup;
 
 import ha.model.key.Key;
 import ha.model.key.Keys;
+import ha.model.system.SecretFile;
 import ha.model.yaml.PlainFile;
 import ha.model.yaml.syntax.DuplicateKeys;
 import ha.model.yaml.syntax.Finding;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +74,7 @@ public final class SetupQuestions {
   }
 
   /** Deletes the draft and stops saving, once the answers are in the configuration. */
-  void discardDraft() throws SetupFailure {
+  public void discardDraft() throws SetupFailure {
     if (saved != null) {
       saved.delete();
       saved = null;
@@ -105,7 +107,7 @@ public final class SetupQuestions {
   }
 
   /** Gets an answer that may be empty. */
-  String askOptional(String name, String proposal, UnaryOperator<String> objection)
+  public String askOptional(String name, String proposal, UnaryOperator<String> objection)
       throws SetupFailure {
     String former = savedOr(name, proposal);
     String hint = former.isEmpty() ? " (Enter: none)" : " (-: none) [" + former + "]";
@@ -152,6 +154,40 @@ public final class SetupQuestions {
       return "'" + answer + "' is not valid; expected " + key.kind().expected();
     }
     return objection.apply(answer);
+  }
+
+  /**
+   * Gets a secret from the file that the answer {@code name} names, or from a hidden prompt.
+   *
+   * @param former the default; if it is empty, an answer is needed
+   */
+  String secret(String name, String prompt, String former) throws SetupFailure {
+    if (prepared()) {
+      if (!former.isEmpty() && written(name).isEmpty()) {
+        return former;
+      }
+      Path path = Path.of(ask(name, "", SetupQuestions::needed));
+      try {
+        return new String(SecretFile.read(path), StandardCharsets.UTF_8);
+      } catch (SecretFile.Unusable e) {
+        throw new SetupFailure(
+            SetupCode.SETUP_FILE_ERROR,
+            String.valueOf(e.getMessage()),
+            "fix the problem and run the command again");
+      }
+    }
+    String hint = former.isEmpty() ? "" : " [as before]";
+    while (true) {
+      String typed = dialogue.askHidden(prompt + hint + " (input is hidden): ");
+      if (!typed.isEmpty() || !former.isEmpty()) {
+        return typed.isEmpty() ? former : typed;
+      }
+    }
+  }
+
+  /** The objection to an empty answer. */
+  public static String needed(String answer) {
+    return answer.isEmpty() ? "an answer is needed" : "";
   }
 
   /** Asks a yes-or-no question whose text is built at run time. */

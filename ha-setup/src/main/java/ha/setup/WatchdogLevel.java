@@ -10,9 +10,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
 import ha.model.definition.NodeDefinition;
 import ha.model.yaml.syntax.YamlEdit;
-import ha.setup.preflight.SetupCode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,18 +62,7 @@ public final class WatchdogLevel {
         "{%s, %s: %ds}".formatted(keys, AutomaticWatchdogs.PARAMETER, timeout.toSeconds());
     String changed = YamlEdit.add(text, "fence-devices", device, entry);
     for (NodeName server : servers) {
-      List<List<DeviceId>> levels = new ArrayList<>(FenceTopology.levels(definitions, server));
-      levels.add(List.of(new DeviceId(device)));
-      changed =
-          YamlEdit.replace(changed, List.of("nodes", server.value(), "fence"), levels.toString());
-      if (!FenceTopology.levels(NodeAdmission.read(changed), server).equals(levels)) {
-        throw new SetupFailure(
-            SetupCode.SETUP_CONFIG_INVALID,
-            "cannot add a fencing level to "
-                + server
-                + ", because its levels are not all in its key 'fence'",
-            "add the device " + entry + " as the last level of each server: hactl config edit");
-      }
+      changed = NodeYaml.withLevel(changed, server.value(), new DeviceId(device));
     }
     return changed;
   }

@@ -38,7 +38,9 @@ final class Doubles {
     /** The certificates of the BMCs that offer only Redfish, by address. */
     final Map<String, String> redfishOnly = new ConcurrentHashMap<>();
 
+    volatile String watchdog = "";
     volatile boolean started;
+    volatile boolean preparedForVms;
     volatile boolean loses;
     volatile KnownKeys known = KnownKeys.NONE;
 
@@ -48,11 +50,13 @@ final class Doubles {
     }
 
     HostFacts facts() {
-      return Machines.of(
-          name,
-          format,
-          Machines.at("eth0", "10.0.0." + number, 24, 1500),
-          Machines.at("eth1", "192.168.9." + number, 24, 1500));
+      HostFacts facts =
+          Machines.of(
+              name,
+              format,
+              Machines.at("eth0", "10.0.0." + number, 24, 1500),
+              Machines.at("eth1", "192.168.9." + number, 24, 1500));
+      return watchdog.isEmpty() ? facts : Machines.withWatchdog(facts, watchdog);
     }
 
     NodeKey key() {
@@ -148,6 +152,16 @@ final class Doubles {
     @Override
     public boolean hasUnit(String unit) {
       return !unit.equals("ngnix");
+    }
+
+    @Override
+    public boolean hasProgram(String program) {
+      return program.equals("fence_apc_snmp") || program.equals("fence_netio");
+    }
+
+    @Override
+    public void prepareForVms(SetupQuestions questions, int position, boolean isNode) {
+      preparedForVms = true;
     }
 
     @Override

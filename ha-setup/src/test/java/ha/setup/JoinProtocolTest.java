@@ -89,7 +89,7 @@ class JoinProtocolTest {
   }
 
   private void prepare() throws SetupFailure {
-    new FirstServer(questions(), alice, alice.facts()).prepare();
+    new FirstServer(questions(), alice, alice.facts()).prepare(FirstServer.BmcNeed.REQUIRED, true);
   }
 
   private static JoinListener door() throws Exception {
@@ -119,7 +119,14 @@ class JoinProtocolTest {
   private boolean admits(JoinRequest guest) throws SetupFailure {
     try (guest) {
       NodeAdmission admission =
-          new NodeAdmission(questions(), alice, alice.facts(), text, InstantSource.system(), guest);
+          new NodeAdmission(
+              questions(),
+              alice,
+              alice.facts(),
+              text,
+              InstantSource.system(),
+              JoinSettings.PLAIN,
+              guest);
       codeOwner.require(guest);
       if (!admission.welcome(guest.from())) {
         return false;
@@ -379,7 +386,8 @@ class JoinProtocolTest {
     prepare();
     String before = definitionsText();
     FakePerson presses = new FakePerson();
-    new FirstServer(SetupQuestions.of("hactl init", presses), alice, alice.facts()).prepare();
+    new FirstServer(SetupQuestions.of("hactl init", presses), alice, alice.facts())
+        .prepare(FirstServer.BmcNeed.REQUIRED, true);
     assertThat(presses.asked)
         .containsExactly(
             "Name of the cluster [web]: ",

@@ -16,7 +16,7 @@ class RepeatedSetupTest {
   private void prepare(FakePerson person, Path draft) throws SetupFailure {
     person.answers("Password", "right");
     new FirstServer(SetupQuestions.of("hactl init", person).savingTo(draft), alice, alice.facts())
-        .prepare();
+        .prepare(FirstServer.BmcNeed.REQUIRED, true);
   }
 
   @Test

@@ -73,14 +73,14 @@ final class WitnessAdmissionTest {
         new Doubles.FakePerson()
             .answers("this server's BMC", "10.0.9.1")
             .answers("Password", "right");
-    new FirstServer(SetupQuestions.of("hactl init", person), alice, alice.facts()).prepare();
+    new FirstServer(SetupQuestions.of("hactl init", person), alice, alice.facts())
+        .prepare(FirstServer.BmcNeed.REQUIRED, true);
     String first = alice.read(FirstServer.DEFINITIONS).orElseThrow();
     yaml =
-        NodeYaml.withNode(
-            first,
-            NodeAdmission.read(first),
+        NodeYaml.withBmc(
+            NodeYaml.withNode(
+                first, NodeAdmission.read(first), "bob", List.of("10.0.0.2", "192.168.9.2")),
             "bob",
-            List.of("10.0.0.2", "192.168.9.2"),
             new BmcAccess("10.0.9.2", "ha", ""));
   }
 
@@ -138,7 +138,13 @@ final class WitnessAdmissionTest {
         var answers = SetupQuestions.answered("hactl init", person, "answers", "admit: carol");
         var admission =
             new NodeAdmission(
-                answers, alice, alice.facts(), cluster, InstantSource.system(), request);
+                answers,
+                alice,
+                alice.facts(),
+                cluster,
+                InstantSource.system(),
+                JoinSettings.PLAIN,
+                request);
         assertThat(admission.welcome(request.from())).isFalse();
       }
       assertThatThrownBy(joined::get).hasMessageContaining("this code is for a server");

@@ -3,14 +3,13 @@ package ha.cli.setup;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
-import ha.model.NodeName;
-import ha.model.definition.Definitions;
-import ha.model.yaml.YamlReader;
 import ha.setup.ClusterYaml;
+import ha.setup.FenceMethod;
 import ha.setup.FirstServer;
+import ha.setup.FirstServer.BmcNeed;
 import ha.setup.JoinCodeOwner;
-import ha.setup.JoinListener;
 import ha.setup.JoinRequest;
+import ha.setup.JoinSettings;
 import ha.setup.NasTieBreaker;
 import ha.setup.NewNode;
 import ha.setup.NodeAdmission;
@@ -22,9 +21,6 @@ import ha.setup.WitnessAdmission;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -45,19 +41,27 @@ import picocli.CommandLine.Option;
       "If it is interrupted, run it again. Completed steps are kept."
     })
 public final class InitCommand implements Callable<Integer> {
-  private static final Duration OPEN = Duration.ofMinutes(15);
 
   private final Context context;
   private final TerminalDialogue dialogue;
-  private JoinCodeOwner codeOwner = new JoinCodeOwner();
 
   @Mixin private final SetupOptions options = new SetupOptions();
   @Mixin private final ServerReplacement replacement = new ServerReplacement();
 
+  @Mixin private final FencingOptions fencing = new FencingOptions();
+
+  @Option(
+      names = "--vms",
+      description =
+          "Set up everything for virtual machines: the data disks, a NAS, backups, alerts and a"
+              + " console login. Each part can be skipped. A later run asks for the missing ones.")
+  private boolean vms;
+
   @Option(
       names = "--single",
       description =
-          "Start the cluster with only this server. To add the second one, run hactl init again.")
+          "Start the cluster with only this server, which needs no fence device. To add the second"
+              + " one, run hactl init again.")
   private boolean single;
 
   @Option(
@@ -76,11 +80,6 @@ public final class InitCommand implements Callable<Integer> {
               + " In a new cluster, the second server joins first.")
   private @Nullable String nas;
 
-  /** Handles one computer that has presented the code. Returns whether it has joined. */
-  private interface JoinHandler {
-    boolean admit(JoinRequest applicant) throws SetupFailure;
-  }
-
   public InitCommand(Context context) {
     this.context = context;
     this.dialogue = new TerminalDialogue(context);
@@ -98,9 +97,13 @@ public final class InitCommand implements Callable<Integer> {
           "--nas needs two servers and no witness",
           single ? "omit --single, or add the NAS later" : "choose either the NAS or the witness");
     }
-    NasTieBreaker share = nas == null ? null : NasTieBreaker.on(nas);
-    boolean tieBreaker = witness || share != null;
-    HostFacts here = SetupOptions.look(machine, dialogue, tieBreaker);
+    Optional<NasTieBreaker> share =
+        nas == null ? Optional.empty() : Optional.of(NasTieBreaker.on(nas));
+    boolean extendsPair = witness || share.isPresent() || vms;
+    HostFacts here = SetupOptions.look(machine, dialogue, extendsPair);
+    if (!vms) {
+      machine.vmReadiness().forEach(dialogue::say);
+    }
     ClusterYaml cluster = running.isPresent() ? running.get() : clusterText(machine, here);
     if (single && witness) {
       throw new SetupFailure(
@@ -108,117 +111,188 @@ public final class InitCommand implements Callable<Integer> {
           "a witness needs two servers",
           "omit --single, or add the witness later");
     }
-    if (!replacement.prepare(context, running.isPresent() && !single && !tieBreaker)) {
+    if (!replacement.prepare(context, running.isPresent() && !single && !extendsPair)) {
       return ExitCode.FAILED;
     }
+    if (vms) {
+      machine.prepareForVms(questions, 1, running.isPresent());
+    } else if (running.isEmpty()) {
+      dialogue.say("For a cluster with virtual machines, press Ctrl-C and run: hactl init --vms");
+    }
+    FirstServer server = new FirstServer(questions, machine, here);
     if (single) {
-      return startAlone(new FirstServer(questions, machine, here), cluster);
+      startAlone(server, cluster);
+      return vms ? protection(questions, share).finish() : ExitCode.OK;
     }
     boolean needsServer =
-        !tieBreaker || !cluster.inForce() || new Session(context).definitions().nodes().size() < 2;
-    int result = needsServer ? addServer(questions, machine, here, cluster) : ExitCode.OK;
-    if (share != null && result == ExitCode.OK) {
-      new TieBreakerSetup(context, dialogue, new RunningCluster(context, new Session(context)))
-          .useNas(share);
-    }
-    return witness && result == ExitCode.OK ? addWitness(questions, machine, here) : result;
+        !extendsPair || !cluster.inForce() || new Session(context).definitions().nodes().size() < 2;
+    return needsServer
+        ? formCluster(
+            server, cluster, fencing.settings(server, cluster, share, witness, vms), share)
+        : extend(server, share, Optional.empty());
   }
 
-  private int addWitness(SetupQuestions questions, NewNode machine, HostFacts here)
+  private int formCluster(
+      FirstServer server, ClusterYaml cluster, JoinSettings settings, Optional<NasTieBreaker> share)
       throws SetupFailure {
-    Session session = new Session(context);
-    ClusterYaml cluster = new RunningCluster(context, session);
-    TieBreakerSetup completion = new TieBreakerSetup(context, dialogue, cluster);
+    boolean byWatchdog = settings.fencing() == FenceMethod.WATCHDOG;
+    Optional<String> joined = addServer(server, cluster, settings);
+    if (joined.isEmpty()) {
+      return ExitCode.FAILED;
+    }
+    int result =
+        cluster.inForce() ? replacement.replicate(context, dialogue, joined.get()) : ExitCode.OK;
+    witness |=
+        byWatchdog
+            && settings.nas().isEmpty()
+            && new Session(context).definitions().fenceDevices().isEmpty();
+    // A watchdog can be tested only with its tie-breaker.
+    boolean checksLast = vms || byWatchdog;
+    if (result == ExitCode.OK && !checksLast) {
+      result = new SetupCheck(context, server.questions()).of(server.here().name(), joined.get());
+    }
+    return result == ExitCode.OK
+        ? extend(server, settings.nas().or(() -> share), joined.filter(_ -> checksLast))
+        : result;
+  }
+
+  /** Adds the tie-breaker and the parts of {@code --vms}, and tests the server {@code untested}. */
+  private int extend(FirstServer server, Optional<NasTieBreaker> share, Optional<String> untested)
+      throws SetupFailure {
+    if (share.isPresent()) {
+      tieBreaker().useNas(share.get());
+    } else if (witness && !addWitness(server)) {
+      return ExitCode.FAILED;
+    }
+    VmProtection protection = protection(server.questions(), share);
+    if (vms) {
+      protection.addTieBreaker(tieBreaker());
+    }
+    int tested =
+        untested.isPresent()
+            ? new SetupCheck(context, server.questions()).of(server.here().name(), untested.get())
+            : ExitCode.OK;
+    return Math.max(tested, vms ? protection.finish() : ExitCode.OK);
+  }
+
+  private VmProtection protection(SetupQuestions questions, Optional<NasTieBreaker> share) {
+    return new VmProtection(context, questions, share.map(NasTieBreaker::share));
+  }
+
+  private TieBreakerSetup tieBreaker() {
+    return new TieBreakerSetup(
+        context,
+        dialogue,
+        new RunningCluster(context, new Session(context)),
+        fencing.allowsSoftdog());
+  }
+
+  private boolean addWitness(FirstServer server) throws SetupFailure {
+    TieBreakerSetup completion = tieBreaker();
     completion.warnAboutLinks();
-    if (!TieBreakerSetup.hasOnlineWitness(session.status())) {
+    if (!TieBreakerSetup.hasOnlineWitness(new Session(context).status())) {
       Optional<String> joined =
-          letIn(
-              open(questions, here, cluster),
-              "the witness",
-              "hactl join --witness ",
-              applicant -> {
-                WitnessAdmission admission =
-                    new WitnessAdmission(questions, machine, here, cluster, applicant);
-                if (!admission.welcome()) {
-                  return false;
-                }
-                codeOwner.bindTo(applicant);
-                completion.admit(admission);
-                return true;
-              });
+          new JoinWindow(server.questions(), server.here(), replacement)
+              .await(
+                  completion.cluster(),
+                  "the witness",
+                  "hactl join --witness ",
+                  (applicant, codeOwner) -> {
+                    WitnessAdmission admission =
+                        new WitnessAdmission(
+                            server.questions(),
+                            server.machine(),
+                            server.here(),
+                            completion.cluster(),
+                            applicant);
+                    if (!admission.welcome()) {
+                      return false;
+                    }
+                    codeOwner.bindTo(applicant);
+                    completion.admit(admission);
+                    return true;
+                  });
       if (joined.isEmpty()) {
-        return ExitCode.FAILED;
+        return false;
       }
     }
     completion.armWatchdogs();
-    return ExitCode.OK;
+    return true;
   }
 
-  private int addServer(
-      SetupQuestions questions, NewNode machine, HostFacts here, ClusterYaml cluster)
+  /** Returns the name of the new member. */
+  private Optional<String> addServer(FirstServer server, ClusterYaml cluster, JoinSettings settings)
       throws SetupFailure {
     boolean wasAlone = cluster.inForce() && new Session(context).definitions().nodes().size() == 1;
     Optional<String> joined =
         cluster.inForce() ? replacement.joined(new Session(context)) : Optional.empty();
     if (joined.isEmpty()) {
-      prepareJoin(new FirstServer(questions, machine, here), cluster);
+      prepareJoin(server, cluster, settings.fencing() == FenceMethod.BMC);
       joined =
-          letIn(
-              open(questions, here, cluster),
-              "the other server",
-              "hactl join ",
-              applicant -> admitServer(questions, machine, here, cluster, applicant));
+          new JoinWindow(server.questions(), server.here(), replacement)
+              .await(
+                  cluster,
+                  "the other server",
+                  "hactl join ",
+                  (applicant, codeOwner) ->
+                      admitServer(server, cluster, settings, applicant, codeOwner));
     }
     if (joined.isEmpty()) {
-      return ExitCode.FAILED;
+      return joined;
     }
-    SetupCheck check = new SetupCheck(context, questions);
+    String name = joined.get();
+    SetupCheck check = new SetupCheck(context, server.questions());
     check.awaitWhole();
-    if (wasAlone || replacement.mustGrantVote(joined.get())) {
-      cluster.write(
-          new SecondVote(joined.get()).grantedIn(cluster.read()), joined.get() + " gets its vote");
+    if (wasAlone || replacement.mustGrantVote(name)) {
+      cluster.write(new SecondVote(name).grantedIn(cluster.read()), name + " gets its vote");
     }
-    if (cluster.inForce()) {
-      String name = joined.get();
-      machine.read("secrets/" + name + "-bmc").ifPresent(secret -> check.tellOthers(name, secret));
-      int code = replacement.replicate(context, dialogue, joined.get());
-      if (code != ExitCode.OK) {
-        return code;
-      }
+    if (cluster.inForce() && settings.fencing() == FenceMethod.BMC) {
+      server
+          .machine()
+          .read("secrets/" + name + "-bmc")
+          .ifPresent(secret -> check.tellOthers(name, secret));
     }
-    return check.of(here.name(), joined.get());
+    return joined;
   }
 
-  private void prepareJoin(FirstServer server, ClusterYaml cluster) throws SetupFailure {
+  private void prepareJoin(FirstServer server, ClusterYaml cluster, boolean withBmc)
+      throws SetupFailure {
     if (!cluster.inForce()) {
-      server.prepare();
+      server.prepare(withBmc ? BmcNeed.REQUIRED : BmcNeed.NONE, !vms && withBmc);
       return;
     }
     Session session = new Session(context);
     dialogue.say(
         replacement
             .server(session)
-            .map(old -> "The server that joins replaces " + old + ", and can have any name")
+            .map(old ->
+                "The server that joins replaces "
+                    + old
+                    + (withBmc ? ", and can have any name" : ""))
             .orElseGet(() ->
                 RunningCluster.letsIn(
                     session.definitions().nodes().keySet(),
                     RunningCluster.away(session.status()))));
+    if (withBmc) {
+      server.addBmc(cluster);
+    }
   }
 
-  private int startAlone(FirstServer server, ClusterYaml cluster) throws SetupFailure {
-    if (cluster.inForce()) {
+  private void startAlone(FirstServer server, ClusterYaml cluster) throws SetupFailure {
+    if (cluster.inForce() && vms) {
+      return;
+    } else if (cluster.inForce()) {
       throw new SetupFailure(
           SetupCode.ALREADY_A_NODE,
           server.here().name() + " is already a cluster node",
           "to add a server, run: hactl init");
     }
-    server.prepare();
+    server.prepare(BmcNeed.OPTIONAL, !vms);
     server.machine().startDaemon();
     new SetupCheck(context, server.questions()).awaitWhole();
     dialogue.say(
-        "With one server, nothing can fail over. To add the second server, run 'hactl init' here,"
-            + " and then 'hactl volume replicate'.");
-    return ExitCode.OK;
+        "With one server, nothing can fail over. To add the second server, run 'hactl init%s' here, and then 'hactl volume replicate'."
+            .formatted(vms ? " --vms" : ""));
   }
 
   private ClusterYaml clusterText(NewNode machine, HostFacts here) throws SetupFailure {
@@ -251,89 +325,27 @@ public final class InitCommand implements Callable<Integer> {
     };
   }
 
-  /** Listens until a server has joined, and returns its name. */
-  private Optional<String> letIn(
-      JoinListener door, String where, String command, JoinHandler handler) throws SetupFailure {
-    codeOwner = new JoinCodeOwner();
-    try (door) {
-      dialogue.say("Type this on " + where + ", within " + OPEN.toMinutes() + " minutes:");
-      dialogue.command(command + door.code());
-      dialogue.say(
-          "If that server has other users, omit the code from the command and paste the code at the"
-              + " prompt.");
-      Optional<JoinRequest> applicant = door.next();
-      while (applicant.isPresent()) {
-        if (letIn(handler, applicant.get())) {
-          return Optional.of(applicant.get().facts().name());
-        }
-        dialogue.say("The code is still valid: run the same command again");
-        applicant = door.next();
-      }
-      throw new SetupFailure(
-          SetupCode.JOIN_TIMED_OUT,
-          door.guessed() ? "too many wrong codes were tried" : "no server joined in time",
-          "to get a new code, run: " + replacement.command());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.empty();
-    }
-  }
-
   private boolean admitServer(
-      SetupQuestions questions,
-      NewNode machine,
-      HostFacts here,
+      FirstServer server,
       ClusterYaml cluster,
-      JoinRequest applicant)
+      JoinSettings settings,
+      JoinRequest applicant,
+      JoinCodeOwner codeOwner)
       throws SetupFailure {
     NodeAdmission admission =
         new NodeAdmission(
-            questions,
-            machine,
-            here,
+            server.questions(),
+            server.machine(),
+            server.here(),
             replacement.viewFor(applicant.facts().name(), cluster, dialogue),
             context.surroundings().clock(),
+            settings,
             applicant);
-
     if (!admission.welcome(applicant.from())) {
       return false;
     }
     codeOwner.bindTo(applicant);
     admission.admit();
     return true;
-  }
-
-  private boolean letIn(JoinHandler handler, JoinRequest applicant) {
-    try (applicant) {
-      codeOwner.require(applicant);
-      return handler.admit(applicant);
-    } catch (SetupFailure e) {
-      dialogue.concern(e.issue());
-      return false;
-    }
-  }
-
-  private JoinListener open(SetupQuestions questions, HostFacts here, ClusterYaml cluster)
-      throws SetupFailure {
-    Definitions definitions =
-        YamlReader.definitionsIn("cluster.yaml", cluster.read())
-            .orElseThrow(() ->
-                new SetupFailure(
-                    SetupCode.SETUP_CONFIG_INVALID,
-                    "the configuration has errors",
-                    "hactl check /etc/had/cluster.yaml"));
-    var own = definitions.nodes().get(new NodeName(here.name()));
-    List<InetAddress> addresses =
-        own == null ? List.of() : own.links().stream().map(InetAddress::ofLiteral).toList();
-    int port =
-        questions.written("join-port").map(Integer::parseInt).orElse(definitions.cluster().port());
-    try {
-      return JoinListener.open(addresses, port, OPEN);
-    } catch (IOException e) {
-      throw new SetupFailure(
-          SetupCode.JOIN_PORT_IN_USE,
-          "cannot listen on TCP port " + port + ": " + e.getMessage(),
-          "stop the program that uses the port, or set 'join-port' in an answers file");
-    }
   }
 }

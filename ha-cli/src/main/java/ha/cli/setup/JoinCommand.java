@@ -61,7 +61,7 @@ public final class JoinCommand implements Callable<Integer> {
     HostFacts here =
         witness
             ? SetupOptions.lookAtWitness(machine, dialogue)
-            : SetupOptions.look(machine, dialogue, false);
+            : SetupOptions.look(machine, dialogue, true);
     if (runs || here.former().ledger()) {
       throw new SetupFailure(
           SetupCode.ALREADY_A_NODE,

@@ -59,7 +59,6 @@ final class SetupOptions {
       throws SetupFailure {
     HostPreflight survey = machine.survey();
     report(addsWitness ? survey.concernsWithAutomaticWatchdog() : survey.concerns(), dialogue);
-    machine.vmReadiness().forEach(dialogue::say);
     return survey.facts();
   }
 

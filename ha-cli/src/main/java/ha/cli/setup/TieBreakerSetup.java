@@ -2,13 +2,17 @@ package ha.cli.setup;
 
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
+import ha.api.NodeCheckup;
 import ha.api.NodeStatus;
+import ha.api.Queries;
 import ha.cli.Context;
 import ha.cli.Session;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
+import ha.model.definition.NodeDefinition;
+import ha.model.definition.PairTopology;
 import ha.model.snapshot.Standing;
 import ha.setup.ClusterYaml;
 import ha.setup.Dialogue;
@@ -16,7 +20,9 @@ import ha.setup.NasTieBreaker;
 import ha.setup.SetupFailure;
 import ha.setup.WatchdogLevel;
 import ha.setup.WitnessAdmission;
+import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
+import ha.setup.preflight.SoftdogFence;
 import ha.setup.preflight.TieBreakerLinks;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +30,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /** Brings a witness or a NAS and the watchdogs into service. Each step can be repeated. */
-record TieBreakerSetup(Context context, Dialogue dialogue, ClusterYaml cluster) {
+record TieBreakerSetup(
+    Context context, Dialogue dialogue, ClusterYaml cluster, boolean allowsSoftdog) {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
@@ -65,7 +72,7 @@ record TieBreakerSetup(Context context, Dialogue dialogue, ClusterYaml cluster) 
     String before = cluster.read();
     String text = WatchdogLevel.addTo(before);
     if (!text.equals(before)) {
-      cluster.write(text, "fence by watchdog if the BMC does not answer");
+      cluster.write(text, "fence by watchdog");
     }
     if (!await(
         "the servers have armed their watchdogs",
@@ -78,12 +85,13 @@ record TieBreakerSetup(Context context, Dialogue dialogue, ClusterYaml cluster) 
           "fix the cause that 'journalctl -u had -g watchdog' shows there; then run: hactl init"
               + " --witness");
     }
-    reportReady();
+    reportReady(before);
   }
 
   /** Adds the fence disk, and waits until each server can fence the other one through it. */
   void useNas(NasTieBreaker nas) throws SetupFailure {
     warnAboutLinks();
+    String before = cluster.read();
     nas.addTo(cluster, context.now());
     if (!await(
         "the servers have mounted the share and armed their watchdogs",
@@ -96,14 +104,53 @@ record TieBreakerSetup(Context context, Dialogue dialogue, ClusterYaml cluster) 
           "on both servers, fix the cause that journalctl -u had -g 'fence disk|watchdog' shows;"
               + " then repeat the command");
     }
-    reportReady();
+    reportReady(before);
   }
 
   void warnAboutLinks() {
     TieBreakerLinks.check(new Session(context).definitions()).ifPresent(dialogue::concern);
   }
 
-  private void reportReady() {
+  private List<NodeName> serversWithoutPowerLevel() {
+    Definitions definitions = new Session(context).definitions();
+    return PairTopology.servers(definitions).stream()
+        .filter(node -> !PairTopology.hasPowerLevel(definitions, node))
+        .map(NodeDefinition::name)
+        .toList();
+  }
+
+  /** Each server's daemon knows which watchdog it has armed. */
+  private List<PreflightIssue> softdogs() {
+    return serversWithoutPowerLevel().stream()
+        .filter(node ->
+            new Session(context)
+                    .attempt(Endpoints.NODE_CHECKUP, new Queries.OfNode(node), NodeCheckup.TIMEOUT)
+                    .done()
+                    .stream()
+                    .flatMap(checkup -> checkup.findings().stream())
+                    .anyMatch(
+                        finding -> finding.code().equals(SetupCode.SOFTDOG_ONLY_FENCE.code())))
+        .map(node -> SoftdogFence.finding(node.value()))
+        .toList();
+  }
+
+  private void reportReady(String before) throws SetupFailure {
+    // A daemon falls back to softdog if the hardware watchdog turns out to be unusable.
+    List<PreflightIssue> softdogs = softdogs();
+    if (!softdogs.isEmpty() && !allowsSoftdog) {
+      if (!before.equals(cluster.read())) {
+        cluster.write(before, "softdog was not accepted as the only fence");
+      }
+      throw new SetupFailure(SoftdogFence.refusal(softdogs.getFirst()));
+    }
+    softdogs.forEach(dialogue::concern);
+    if (!serversWithoutPowerLevel().isEmpty()) {
+      dialogue.say(
+          "Without a BMC or a switched outlet, this cluster survives only one failure at a time."
+              + " While the NAS or the witness is unreachable, a failed server or the loss of all"
+              + " links stops all VMs, until that fault is repaired or you run: hactl quorum"
+              + " force");
+    }
     if (new Session(context)
         .status().nodes().stream().allMatch(n -> n.standing() == Standing.MEMBER)) {
       dialogue.well(

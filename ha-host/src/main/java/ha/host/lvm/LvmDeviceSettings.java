@@ -2,7 +2,9 @@ package ha.host.lvm;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The section {@code devices} of LVM's configuration. */
 public record LvmDeviceSettings(List<String> lines) {
@@ -23,10 +25,19 @@ public record LvmDeviceSettings(List<String> lines) {
     return actions.contains("r") && !actions.contains("a");
   }
 
-  private Optional<String> action(String device) {
+  /** False if the global filter is LVM's default, which accepts all devices. */
+  public boolean hasOwnGlobalFilter() {
+    return rules().anyMatch(rule -> !rule.group().matches("\"a.\\.\\*.\""));
+  }
+
+  private Stream<MatchResult> rules() {
     return lines.stream()
         .filter(line -> line.startsWith("global_filter="))
-        .flatMap(line -> RULE.matcher(line).results())
+        .flatMap(line -> RULE.matcher(line).results());
+  }
+
+  private Optional<String> action(String device) {
+    return rules()
         .filter(rule -> Pattern.compile(rule.group(2).replace("\\\\", "\\")).matcher(device).find())
         .findFirst()
         .map(rule -> rule.group(1));

@@ -16,6 +16,11 @@ public record LvmRow(SortedMap<String, String> columns) {
     return text("vg_name");
   }
 
+  /** Whether the cluster has created the row's volume group. */
+  public boolean isClusterGroup() {
+    return groupTags().stream().anyMatch(tag -> tag.startsWith(VOLUME_TAG));
+  }
+
   public String volume() {
     return text("lv_name");
   }

@@ -35,10 +35,16 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
 
   /** Omits the advice to load softdog, because the daemon then loads it. */
   public List<PreflightIssue> concernsWithAutomaticWatchdog() {
+    return concerns.stream()
+        .filter(issue -> !adviceToLoadSoftdog().equals(Optional.of(issue)))
+        .toList();
+  }
+
+  public Optional<PreflightIssue> adviceToLoadSoftdog() {
     Optional<Code> watchdog = Optional.of(SetupCode.WATCHDOG_UNAVAILABLE.code());
     return concerns.stream()
-        .filter(issue -> !(facts.watchdogs().isEmpty() && issue.code().equals(watchdog)))
-        .toList();
+        .filter(issue -> facts.watchdogs().isEmpty() && issue.code().equals(watchdog))
+        .findFirst();
   }
 
   /**

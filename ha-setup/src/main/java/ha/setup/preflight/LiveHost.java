@@ -5,10 +5,12 @@ import ha.api.LastBackup;
 import ha.api.NodeCheckup;
 import ha.api.NodeCheckup.CertificateExpiry;
 import ha.api.NodeCheckup.LinkInterface;
+import ha.fencing.FenceTopology;
 import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.Definitions;
 import ha.model.definition.MigrationSettings;
 import ha.model.definition.NodeDefinition;
+import ha.model.definition.PairTopology;
 import ha.model.message.Fix;
 import ha.model.yaml.HostName;
 import ha.model.yaml.NodeConfig;
@@ -70,6 +72,7 @@ public final class LiveHost {
       addresses.forEach((number, own) -> links.add(own.asLink(number)));
       HostPreflight.sharedPort(source, List.copyOf(addresses.values())).ifPresent(issues::add);
       watchdog();
+      softdog();
       otherManagers();
       migrationNetwork();
       LvmFilter.check(source, definitions).ifPresent(issues::add);
@@ -176,6 +179,15 @@ public final class LiveHost {
                       SetupCode.WATCHDOG_UNAVAILABLE,
                       "the server has a watchdog, but the daemon does not use it",
                       Watchdogs.CONFIGURE)));
+    }
+  }
+
+  private void softdog() {
+    NodeDefinition node = definitions.nodes().get(config.node());
+    if (node != null
+        && !FenceTopology.levels(definitions, node.name()).isEmpty()
+        && !PairTopology.hasPowerLevel(definitions, node)) {
+      SoftdogFence.check(node.name().value(), Watchdogs.of(source)).ifPresent(issues::add);
     }
   }
 

@@ -47,6 +47,30 @@ public final class VmReadiness {
     firmware();
     storage();
     bridge();
+    tools();
+    List<String> lines = new ArrayList<>();
+    if (!found.isEmpty()) {
+      lines.add("Found for virtual machines: " + String.join("; ", found) + ".");
+    }
+    if (!advice.isEmpty()) {
+      lines.add("Only if this cluster will run virtual machines:");
+      advice.forEach(line -> lines.add("  " + line));
+    }
+    return lines;
+  }
+
+  /** The advice about the hypervisor and the packages, including those for a NAS. */
+  static List<String> missingSoftware(FactSource source) {
+    VmReadiness check = new VmReadiness(source);
+    check.hypervisor();
+    check.require("vgs", "lvm2");
+    check.require("restic", "restic");
+    check.require("mount.nfs", "nfs-common");
+    check.tools();
+    return check.advice;
+  }
+
+  private void tools() {
     require(DrbdDriver.ADMIN, "drbd-utils");
     require("qemu-img", "qemu-utils");
     require("xorrisofs", "xorriso");
@@ -58,15 +82,6 @@ public final class VmReadiness {
               + install
               + packages.stream().map(this::packageName).collect(Collectors.joining(" ")));
     }
-    List<String> lines = new ArrayList<>();
-    if (!found.isEmpty()) {
-      lines.add("Found for virtual machines: " + String.join("; ", found) + ".");
-    }
-    if (!advice.isEmpty()) {
-      lines.add("Only if this cluster will run virtual machines:");
-      advice.forEach(line -> lines.add("  " + line));
-    }
-    return lines;
   }
 
   /** Whether this server is a Xen dom0. */
@@ -129,8 +144,7 @@ public final class VmReadiness {
           return;
         }
       }
-      String columns = "NAME,TYPE,RO,RM,SIZE,FSTYPE,PTTYPE,MOUNTPOINT";
-      List<String> disks = firstColumn(BLANK_DISK, source.output("lsblk", "-bdnpro", columns));
+      List<String> disks = blankDisks(source);
       if (disks.isEmpty()) {
         advice.add("No volume group with free space and no blank disk was found. Add a disk.");
       } else {
@@ -141,14 +155,22 @@ public final class VmReadiness {
     }
   }
 
+  static List<String> blankDisks(FactSource source) throws FactSource.ToolFailure {
+    String columns = "NAME,TYPE,RO,RM,SIZE,FSTYPE,PTTYPE,MOUNTPOINT";
+    return firstColumn(BLANK_DISK, source.output("lsblk", "-bdnpro", columns));
+  }
+
+  static List<String> bridges(FactSource source) {
+    return source.in("/sys/class/net").stream()
+        .filter(device -> Files.isDirectory(device.resolve("bridge")))
+        .map(Path::getFileName)
+        .map(String::valueOf)
+        .filter(name -> !NetworkBridges.isPrivate(name))
+        .toList();
+  }
+
   private void bridge() {
-    List<String> bridges =
-        source.in("/sys/class/net").stream()
-            .filter(device -> Files.isDirectory(device.resolve("bridge")))
-            .map(Path::getFileName)
-            .map(String::valueOf)
-            .filter(name -> !NetworkBridges.isPrivate(name))
-            .toList();
+    List<String> bridges = bridges(source);
     if (bridges.isEmpty()) {
       advice.add(
           "There is no network bridge for VMs. See \"Create a bridge\" in docs/guides/install.md.");
@@ -167,6 +189,14 @@ public final class VmReadiness {
   }
 
   private boolean isInstalled(String program) {
+    return isInstalled(source, program);
+  }
+
+  public static boolean isInstalledHere(String program) {
+    return isInstalled(FactSource.here(), program);
+  }
+
+  private static boolean isInstalled(FactSource source, String program) {
     return Stream.of("/usr/sbin/", "/usr/bin/", "/sbin/", "/usr/local/sbin/", "/usr/local/bin/")
         .anyMatch(directory -> Files.exists(source.at(directory + program)));
   }

@@ -2,6 +2,7 @@ package ha.setup.preflight;
 
 import ha.model.system.OptionalFiles;
 import ha.setup.preflight.HostFacts.WatchdogFound;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,13 +39,31 @@ final class Watchdogs {
                       ? Optional.ofNullable(users.get("/dev/watchdog"))
                       : Optional.empty())
               .or(() -> runs ? Optional.of("another program") : Optional.empty());
-      found.add(
-          new WatchdogFound(device, source.text(watchdog.resolve("identity")).orElse(""), user));
+      found.add(new WatchdogFound(device, identity(source, watchdog), user));
     }
     found.sort(
         Comparator.<WatchdogFound, Boolean>comparing(w -> w.user().isPresent())
             .thenComparing(w -> w.identity().equals(SOFTWARE)));
     return found;
+  }
+
+  /** A kernel without CONFIG_WATCHDOG_SYSFS shows no identity, but softdog has no device. */
+  private static String identity(FactSource source, Path watchdog) {
+    return source
+        .text(watchdog.resolve("identity"))
+        .orElse(Files.exists(watchdog.resolve("device")) ? "" : SOFTWARE);
+  }
+
+  /** Whether the daemon has armed a hardware watchdog, or else could do so. */
+  static boolean usesHardware(List<WatchdogFound> watchdogs) {
+    List<WatchdogFound> armed =
+        watchdogs.stream()
+            .filter(found -> found.user().filter(OURS::contains).isPresent())
+            .toList();
+    return (armed.isEmpty()
+            ? watchdogs.stream().filter(found -> found.user().isEmpty())
+            : armed.stream())
+        .anyMatch(found -> !found.identity().equals(SOFTWARE));
   }
 
   /** The program that has each watchdog open. Only root can see other users' processes. */

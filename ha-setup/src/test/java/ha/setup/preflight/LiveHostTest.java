@@ -213,6 +213,24 @@ class LiveHostTest {
   }
 
   @Test
+  void softdogIsAFindingOnlyAsTheOnlyFence() throws Exception {
+    String pair =
+        """
+        cluster: {name: test}
+        nodes:
+          alice: {links: [10.0.0.1], fence: %1$s}
+          bob: {links: [10.0.0.2], fence: %1$s}
+        fence-devices:
+          pdu: {agent: fence_dummy}
+          nas: {agent: disk, device: /dev/sdz, auto-timeout: 15s}
+        """;
+    machine.file("/sys/class/watchdog/watchdog0/identity", "Software Watchdog");
+
+    assertThat(codes(NODE, pair.formatted("[nas]"))).contains("softdog-only-fence");
+    assertThat(codes(NODE, pair.formatted("[[pdu], [nas]]"))).doesNotContain("softdog-only-fence");
+  }
+
+  @Test
   void theLvmFilterMustRejectDrbdDevices() throws Exception {
     machine.file("/etc/lvm/lvm.conf", "");
     assertThat(warnsAboutLvm("['a|.*|']")).isTrue();

@@ -30,6 +30,20 @@ public final class Machines {
         new FormerSetup(Optional.empty(), Optional.empty(), List.of(), false, false));
   }
 
+  public static HostFacts withWatchdog(HostFacts m, String identity) {
+    return new HostFacts(
+        m.name(),
+        m.version(),
+        m.needsFormat(),
+        m.knowsFormat(),
+        m.uuid(),
+        m.addresses(),
+        List.of(new HostFacts.WatchdogFound("/dev/watchdog0", identity, Optional.empty())),
+        m.bmc(),
+        m.freeBytes(),
+        m.former());
+  }
+
   static HostFacts numbered(HostFacts m, String uuid, Optional<OwnBmc> bmc) {
     return new HostFacts(
         m.name(),

@@ -167,7 +167,7 @@ public final class HostInspector {
               name,
               row.groupFreeBytes(),
               row.extentBytes(),
-              Lvm.isInOwnGroup(row),
+              row.isClusterGroup(),
               row.missingDisks() > 0,
               sizes,
               disks));

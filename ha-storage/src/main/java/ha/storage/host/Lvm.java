@@ -276,8 +276,4 @@ public record Lvm(StorageTools tools) {
   static boolean isUnused(LvmRow row) {
     return row.volumeTags().contains(UNUSED_TAG);
   }
-
-  static boolean isInOwnGroup(LvmRow row) {
-    return row.groupTags().stream().anyMatch(tag -> tag.startsWith(LvmRow.VOLUME_TAG));
-  }
 }

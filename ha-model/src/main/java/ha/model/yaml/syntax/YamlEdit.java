@@ -113,7 +113,12 @@ public record YamlEdit(String text, Yaml root) {
    * @param value in YAML syntax
    */
   public static String add(String text, String mapping, String key, String value) {
-    String result = new YamlSplicer(text).put(List.of(mapping, key), value);
+    return set(text, List.of(mapping, key), value);
+  }
+
+  /** Like {@link #add}, for any path of keys. It replaces an existing value. */
+  public static String set(String text, List<String> path, String value) {
+    String result = new YamlSplicer(text).put(path, value);
     return result.endsWith("\n") ? result : result + "\n";
   }
 

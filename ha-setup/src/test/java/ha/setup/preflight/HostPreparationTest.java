@@ -1,0 +1,120 @@
+package ha.setup.preflight;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.setup.preflight.HostFacts.WatchdogFound;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class HostPreparationTest {
+  private static final String LAN_ONLY =
+      """
+      [{"ifname":"eno1","flags":["UP","LOWER_UP"],"mtu":1500,"addr_info":[
+         {"family":"inet","local":"192.168.9.40","prefixlen":24,"scope":"global","dynamic":true}]},
+       {"ifname":"eno2","flags":["BROADCAST"],"mtu":1500,"addr_info":[]}]
+      """;
+
+  @TempDir Path root;
+
+  private FakeMachine machine = FakeMachine.in(Path.of("/nonexistent"));
+
+  @BeforeEach
+  void installDebian() throws IOException {
+    machine =
+        FakeMachine.in(root)
+            .says("ip -json address", LAN_ONLY)
+            .says("lvmconfig", "devices {\n\tglobal_filter=\"a|.*|\"\n}\n")
+            .file("/etc/lvm/lvmlocal.conf", "local {\n}\n")
+            .file(
+                "/proc/net/route", "Iface\tDestination\tGateway\neno1\t00000000\tFE09A8C0\t0003\n")
+            .file("/sys/class/net/eno1/device/uevent", "")
+            .file("/sys/class/net/eno2/device/uevent", "");
+  }
+
+  private HostPreparation host() {
+    return new HostPreparation(machine.source());
+  }
+
+  @Test
+  void printsTheEntriesForTheBridgeAndTheDirectCable() {
+    assertThat(host().networkAdvice(2, true).stream().filter(line -> !line.startsWith("#")))
+        .containsExactly(
+            "auto br0",
+            "iface br0 inet static",
+            "    address 192.168.9.40/24",
+            "    gateway 192.168.9.254",
+            "    bridge_ports eno1",
+            "    bridge_hw eno1",
+            "auto eno2",
+            "iface eno2 inet static",
+            "    address 172.29.9.2/24");
+  }
+
+  @Test
+  void aServerWithABridgeAndOnePortNeedsNoChange() throws IOException {
+    machine.file("/sys/class/net/br0/bridge/stp_state", "0").file("/sys/class/net/eno2/master", "");
+
+    assertThat(host().networkAdvice(1, true)).isEmpty();
+  }
+
+  @Test
+  void theFilterIsAddedOnce() throws IOException {
+    var _ = host().makeChanges();
+    var _ = host().makeChanges();
+
+    assertThat(Files.readString(root.resolve("etc/lvm/lvmlocal.conf")))
+        .startsWith("local {")
+        .containsOnlyOnce("global_filter = [ \"r|^/dev/drbd|\" ]");
+  }
+
+  @Test
+  void theOwnersFilterIsNotReplaced() {
+    machine.says("lvmconfig", "devices {\n\tglobal_filter=[\"r|/dev/zd.*|\"]\n}\n");
+
+    assertThat(host().makeChanges())
+        .extracting(PreflightIssue::code)
+        .containsExactly(Optional.of(SetupCode.LVM_SCANS_DRBD.code()));
+    assertThat(root.resolve("etc/lvm/lvmlocal.conf")).hasContent("local {\n}\n");
+  }
+
+  @Test
+  void aVolumeGroupOfTheHostOnDrbdIsNotHidden() {
+    machine.says(
+        "lvm pvs", "{\"report\":[{\"pv\":[{\"pv_name\":\"/dev/drbd0\",\"vg_name\":\"own\"}]}]}");
+
+    assertThat(host().pendingChanges()).isEmpty();
+  }
+
+  @Test
+  void aDiskWithASignatureIsRefused() {
+    machine.says("wipefs", "zfs_member\nzfs_member\n").says("lvm vgcreate", "");
+
+    assertThatThrownBy(() -> host().createVolumeGroup("/dev/sdb"))
+        .hasMessage("/dev/sdb contains data (zfs_member)");
+  }
+
+  @Test
+  void softdogIsRecognizedWithoutItsIdentity() throws IOException {
+    machine.file("/sys/class/watchdog/watchdog0/dev", "248:0");
+    assertThat(SoftdogFence.check("bob", Watchdogs.of(machine.source()))).isPresent();
+
+    machine.file("/sys/class/watchdog/watchdog1/device/uevent", "");
+    assertThat(SoftdogFence.check("bob", Watchdogs.of(machine.source()))).isEmpty();
+  }
+
+  @Test
+  void aHardwareWatchdogThatTheDaemonDoesNotUseDoesNotCount() {
+    WatchdogFound armed =
+        new WatchdogFound("/dev/watchdog1", "Software Watchdog", Optional.of("java"));
+    WatchdogFound unusable = new WatchdogFound("/dev/watchdog0", "iamt_wdt", Optional.empty());
+
+    assertThat(SoftdogFence.check("bob", List.of(unusable, armed))).isPresent();
+  }
+}
