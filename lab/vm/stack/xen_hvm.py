@@ -36,6 +36,11 @@ CONFIGURATION = (
 )
 # An HVM guest and its QEMU take turns for each port access. The guest does not boot beside a dom0 with a high weight.
 EQUAL_WEIGHT = "sed -i /sched-credit/d /etc/systemd/system/had.service.d/lab.conf; systemctl daemon-reload"
+# The crashed daemon must also be back before its watchdog expires. lab-net writes had.yaml at each boot.
+SLOW_WATCHDOG = (
+    f"sed -i 's/watchdog-timeout: 60s/watchdog-timeout: {min(60 * SLOWDOWN, 300)}s/'"
+    " /etc/had/had.yaml /usr/local/sbin/lab-net"
+)
 REMAINS = "lvs; ls /etc/drbd.d /var/lib/had; cat /proc/drbd; xl list"
 
 
@@ -59,7 +64,8 @@ def create_cluster(run: Run) -> None:
     lab = run.lab
     boot_fresh_hosts(lab)
     lab.replace_hotplug_scripts()
-    setup = f"set -e\n{EQUAL_WEIGHT}\nvgcreate vg0 /dev/vdc\ncat >/etc/had/cluster.yaml <<'END'\n{CONFIGURATION}END"
+    configure = f"cat >/etc/had/cluster.yaml <<'END'\n{CONFIGURATION}END"
+    setup = "\n".join(("set -e", EQUAL_WEIGHT, SLOW_WATCHDOG, "vgcreate vg0 /dev/vdc", "sync", configure))
     lab.together(lambda node: node.must(setup, TIMEOUT))
     lab.start_daemons()
     lab.wait("the cluster has quorum", lambda: "2 of 2 votes" in lab.ask(lab.alice, "status")[1], TIMEOUT, pause=5)
