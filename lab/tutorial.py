@@ -98,11 +98,12 @@ def _read_block(start: int, indent: int, lines: Iterator[tuple[int, str]]) -> li
 
 def _parse_block(start: int, lines: Iterator[tuple[int, str]], options: dict[str, str]) -> list[Command]:
     status, retry = int(options.get("exit", 0)), int(options.get("retry", 0))
-    commands = [Command(start, options["continue"], "", [], status)] if "continue" in options else []
+    background = "background" in options
+    commands = [Command(start, options["continue"], "", [], status, 0, background)] if "continue" in options else []
     for number, line in lines:
         if prompt := PROMPT.fullmatch(line):
             text = _read_command(number, prompt[2] or prompt[3], lines)
-            commands.append(Command(number, prompt[1] or "", text, [], status, retry, "background" in options))
+            commands.append(Command(number, prompt[1] or "", text, [], status, retry, background))
         elif not commands:
             raise TutorialError(f"line {number}: expected a command with a prompt, such as 'alice# hactl status'")
         elif line.strip() not in ("", "..."):

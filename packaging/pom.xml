@@ -223,6 +223,26 @@
             </configuration>
           </execution>
           <execution>
+            <id>ha-kvm.deb</id>
+            <phase>verify</phase>
+            <goals><goal>jdeb</goal></goals>
+            <configuration>
+              <deb>${project.build.directory}/ha-kvm_${packages.version}_all.deb</deb>
+              <controlDir>${project.basedir}/packages/kvm/control</controlDir>
+              <dataSet><data><type>archive</type><src>${packages}/kvm.tar</src></data></dataSet>
+            </configuration>
+          </execution>
+          <execution>
+            <id>ha-xen.deb</id>
+            <phase>verify</phase>
+            <goals><goal>jdeb</goal></goals>
+            <configuration>
+              <deb>${project.build.directory}/ha-xen_${packages.version}_all.deb</deb>
+              <controlDir>${project.basedir}/packages/xen/control</controlDir>
+              <dataSet><data><type>archive</type><src>${packages}/xen.tar</src></data></dataSet>
+            </configuration>
+          </execution>
+          <execution>
             <id>ha-runtime.deb</id>
             <phase>verify</phase>
             <goals><goal>jdeb</goal></goals>

@@ -1,4 +1,4 @@
-"""Runs the commands of docs/tutorials/first-vm.md on two blank hosts, with KVM or with Xen."""
+"""Runs the commands of docs/owner/first-vm.md on two blank hosts, with KVM or with Xen."""
 
 import re
 import shlex
@@ -22,10 +22,9 @@ from stack.xen_tutorial import (
     read_steps,
 )
 
-PAGE = layout.PROJECT / "docs/tutorials/first-vm.md"
+PAGE = layout.PROJECT / "docs/owner/first-vm.md"
 
 SUBSTITUTIONS = {
-    "/dev/sdb": "/dev/vdc",
     "--memory 4G --cpus 2 --disk 40G": "--memory 192M --cpus 1 --disk 32M",
     "~/.ssh/id_ed25519.pub": f"{layout.NODE_KEY}.pub",
     "+10G": "+8M",
@@ -45,7 +44,6 @@ fence-devices:
 
 def stock_substitutions(guest: str) -> dict[str, str]:
     return SUBSTITUTIONS | {
-        "/dev/sdb": "/dev/vda",
         "/var/tmp/debian.qcow2": f"/mnt/{guest}.qcow2",
         "--memory 4G --cpus 2 --disk 40G": f"{GUESTS[guest]} --hypervisor qemu",
     }
@@ -68,16 +66,26 @@ def create_cluster(lab: Lab, xen: bool) -> None:
 def init_and_join(lab: Lab) -> None:
     lab.together(write_answers)
     lab.alice.must("printf 'cluster: vms\\nlinks: 10.0.0.1, 192.168.9.1\\nadmit: bob\\n' >>answers.yaml")
+    run_setup(lab)
+    set_timing(lab, ", ".join(EMULATION))
+
+
+def run_setup(lab: Lab, options: str = "") -> str:
+    """Runs "hactl init" and "hactl join" with the hosts' answers.yaml, and returns the output of the former."""
+    lab.alice.must("rm -f setup.log setup.end")
 
     def set_up(node: Machine) -> None:
         if node is lab.alice:
-            node.must("set -o pipefail; hactl init --answers answers.yaml 2>&1 | tee setup.log", TIMEOUT)
+            init = f"hactl init {options} --answers answers.yaml 2>&1 | tee setup.log"
+            node.must(f"set -o pipefail; trap 'touch setup.end' EXIT; {init}", TIMEOUT)
         else:
-            join = lab.alice.must("until grep -s '^ *hactl join' setup.log; do sleep 2; done").strip()
-            node.must(f"set -o pipefail; {join} --answers answers.yaml 2>&1 | tee setup.log", TIMEOUT)
+            find = "grep -s '^ *hactl join' setup.log"
+            join = lab.alice.must(f"until {find}; do [ ! -e setup.end ] || {{ cat setup.log; exit 1; }}; sleep 2; done")
+            node.must(f"set -o pipefail; {join.strip()} --answers answers.yaml 2>&1 | tee setup.log", TIMEOUT)
 
     lab.together(set_up)
-    set_timing(lab, ", ".join(EMULATION))
+    output: str = lab.alice.must("cat setup.log")
+    return output
 
 
 def write_answers(node: Machine) -> None:
@@ -110,23 +118,32 @@ def set_timing(lab: Lab, settings: str) -> None:
 
 def follow_page(run: Run, xen: bool) -> None:
     if isinstance(run.lab, StockLab):
-        steps = read_steps(PAGE, stock_substitutions(run.lab.guest))
         run.lab.boot_fresh_hosts()
     else:
-        steps = read_steps(PAGE, SUBSTITUTIONS)
         boot_fresh_hosts(run.lab, xen)
-    for step in steps:
-        if isinstance(step, tutorial.Command):
+    create_cluster(run.lab, xen)
+    run.lab.wait("both servers are online", lambda: "2 of 2 votes" in run.lab.ask(run.lab.alice, "status")[1], TIMEOUT, 5)
+    follow_first_vm(run, xen=xen)
+
+
+def follow_first_vm(run: Run, xen: bool = False, with_backups: bool = False) -> None:
+    """Without backups, the cluster comes from the plain "hactl init", and has no data disk yet."""
+    substitutions, disk = dict(SUBSTITUTIONS), "/dev/vdc"
+    if isinstance(run.lab, StockLab):
+        substitutions, disk = stock_substitutions(run.lab.guest), "/dev/vda"
+    substitutions[f"backup test {VM}"] = f"backup test {VM} --no-boot"  # The tiny guest has no agent.
+    if not with_backups:
+        substitutions[f"vm create {VM}"] = f"vm create {VM} --physical-disk {disk}"
+    for step in read_steps(PAGE, substitutions):
+        if isinstance(step, tutorial.Action):
+            perform(run, step)
+        elif with_backups or not step.text.startswith("hactl vm backup"):
             run.say(f"{step.host}# {step.text}")
             if xen and step.text.startswith("hactl vm create"):
                 command = step.text.removeprefix("hactl ")
                 run.lab.hactl(run.lab.alice, f"{command} --set raw={shlex.quote(XEN_RAW)}", TIMEOUT)
             else:
                 execute(run.lab, step, PAGE)
-        elif step.words == ["create-cluster"]:
-            create_cluster(run.lab, xen)
-        else:
-            perform(run, step)
     boots = {record.boot for record in records.told(VM)}
     if len(boots) != 2:
         raise LabError(f"{VM} booted {len(boots)} times; expected its first start and one restart after the power loss")
