@@ -123,7 +123,7 @@ def owner_guide(run: Run) -> None:
     boot_site(lab)
     follow_installation(lab)
     for node in lab.each():
-        require_mail(run, lab.witness, f"^Subject:.*test.*{node.name}")
+        require_mail(run, lab.witness, f"test alert from {node.name}")
         node.must("! systemctl is-enabled libvirt-guests && lvmconfig devices/global_filter | grep drbd")
     vm_tutorial.follow_first_vm(run, with_backups=True)
     require_mail(run, lab.witness, "bob.*fenced")
