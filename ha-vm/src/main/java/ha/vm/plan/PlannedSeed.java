@@ -1,5 +1,6 @@
 package ha.vm.plan;
 
+import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.api.VmErrors;
 import ha.api.job.VolumeRequest;
@@ -17,20 +18,34 @@ import java.util.Optional;
 public final class PlannedSeed {
   private PlannedSeed() {}
 
+  /**
+   * The new seed for a requested change of the VM on this volume. An older format refuses a change
+   * of cloud-init, because no later job would bring it to the guest.
+   */
+  static Optional<CloudInitSeed> ofRequest(
+      JobDraft draft, ManagedVolume volume, VmRecord old, VmRecord next) throws Refusal {
+    if (!draft.context().supports(Formats.VM_CLONES)
+        && change(draft, volume, old, next).filter(SeedChange::changesSettings).isPresent()) {
+      throw new Refusal(
+          ApiError.upgradeRequired(
+              "the cloud-init settings of " + next.name() + " cannot be changed"));
+    }
+    return of(draft, volume, old, next);
+  }
+
+  private static Optional<SeedChange> change(
+      JobDraft draft, ManagedVolume volume, VmRecord old, VmRecord next) {
+    boolean byCommand = draft.submission().request().request() instanceof VolumeRequest.ChangeVm;
+    return volume.seed().map(seed -> new SeedChange(seed, old, next, byCommand));
+  }
+
   /** The new seed for a job that changes the record of the VM on this volume. */
   public static Optional<CloudInitSeed> of(
       JobDraft draft, ManagedVolume volume, VmRecord old, VmRecord next) throws Refusal {
+    Optional<SeedChange> change = change(draft, volume, old, next);
     Optional<CloudInitSeed> changed;
     try {
-      changed =
-          volume.seed().isEmpty()
-              ? Optional.empty()
-              : new SeedChange(
-                      volume.seed().get(),
-                      old,
-                      next,
-                      draft.submission().request().request() instanceof VolumeRequest.ChangeVm)
-                  .result();
+      changed = change.isEmpty() ? Optional.empty() : change.get().result();
     } catch (InvalidVmException e) {
       throw new Refusal(VmErrors.invalidChange(next.name(), e.getMessage()));
     }

@@ -134,7 +134,7 @@ final class TypedVmJob {
     Optional<CloudInitSeed> seed =
         creates
             ? Optional.empty()
-            : PlannedSeed.of(draft, volume, planner.record().orElseThrow(), vm);
+            : PlannedSeed.ofRequest(draft, volume, planner.record().orElseThrow(), vm);
     warnAboutGuest(vm, seed.isPresent());
     warnAboutUnnamedDisks(vm, volume);
     if (creates) {
