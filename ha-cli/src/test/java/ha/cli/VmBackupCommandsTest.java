@@ -148,6 +148,17 @@ class VmBackupCommandsTest extends CommandTest {
   }
 
   @Test
+  void noRestoreTestIsScheduledWithoutScheduledBackups() {
+    run().hactl(words("setup /mnt/nas --schedule never"));
+    assertThat(daemon().received(ApplyRequest.class).getLast().yaml())
+        .contains("schedule: never", "check-days")
+        .doesNotContain("test-");
+
+    run().hactl(words("setup /mnt/nas --schedule never --test-schedule 03:00"));
+    assertThat(daemon().received(ApplyRequest.class).getLast().yaml()).contains("test-schedule");
+  }
+
+  @Test
   void keepHasThePeriodsAndDefaultsOfTheConfiguration() {
     List<Key> keys =
         DefinitionKeys.of("backup").byName().values().stream()

@@ -14,6 +14,7 @@ import ha.backup.offsite.PullReport.PulledBackup;
 import ha.backup.offsite.PullWorkspace;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
+import ha.cli.command.support.SecretInput;
 import ha.cli.command.volume.BackupView;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
@@ -125,7 +126,7 @@ final class PullBackupsCommand implements Callable<Integer> {
       throw invalid("the target must be a directory", "run the command where the copy is stored");
     }
     OffsiteRetention retention = retention();
-    String password = BackupCredentialOptions.line(context, passwordFile);
+    String password = SecretInput.line(context, passwordFile);
     Map<String, String> credentials = new HashMap<>(Map.of(PASSWORD, password));
     if (from.type() == RepositoryType.S3) {
       if (s3KeyId == null || s3SecretFile == null) {
@@ -133,11 +134,10 @@ final class PullBackupsCommand implements Callable<Integer> {
       }
       credentials.put(CredentialFile.S3_KEY_ID.fileName(), s3KeyId);
       credentials.put(
-          CredentialFile.S3_SECRET_KEY.fileName(),
-          BackupCredentialOptions.line(context, s3SecretFile));
+          CredentialFile.S3_SECRET_KEY.fileName(), SecretInput.line(context, s3SecretFile));
     }
     if (targetPasswordFile != null) {
-      password = BackupCredentialOptions.line(context, targetPasswordFile);
+      password = SecretInput.line(context, targetPasswordFile);
     }
     Path home =
         Path.of(context.environment().getOrDefault("HOME", System.getProperty("user.home")));

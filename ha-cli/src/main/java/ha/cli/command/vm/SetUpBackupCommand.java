@@ -17,6 +17,7 @@ import ha.cli.Consent;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.support.SecretInput;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Times;
@@ -118,7 +119,8 @@ final class SetUpBackupCommand implements Callable<Integer> {
       names = "--test-schedule",
       paramLabel = "WHEN",
       description =
-          "The same for restore tests of all backups (default: one VM each Saturday at 16:00).")
+          "The same for restore tests of all backups (default: one VM each Saturday at 16:00, if"
+              + " backups are scheduled).")
   private @Nullable String testSchedule;
 
   @Option(
@@ -179,7 +181,7 @@ final class SetUpBackupCommand implements Callable<Integer> {
     collectSettings(address, before.isEmpty());
     if (before.isEmpty()) {
       Map<String, Object> checks = new LinkedHashMap<>(Map.of("check-days", "30"));
-      if (testSchedule == null) {
+      if (testSchedule == null && !BackupSettings.NEVER.equals(schedule)) {
         checks.put("test-schedule", "0 16 * * SAT");
         checks.put("test-count", "1");
       }
@@ -329,7 +331,7 @@ final class SetUpBackupCommand implements Callable<Integer> {
   private void confirmPassword(String warning, Map<String, String> files) {
     context.print(context.page().add(Line.WARNING, warning + "."));
     String copy =
-        BackupCredentialOptions.promptForSecret(
+        SecretInput.prompt(
             context, "To create it, store the password, and enter it from your copy: ");
     if (!files.computeIfAbsent(CredentialFile.PASSWORD.fileName(), _ -> copy).equals(copy)) {
       throw new CommandFailure(
