@@ -19,6 +19,7 @@
     <dependency><groupId>ha</groupId><artifactId>ha-daemon</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-fencing</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-daemon</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.openapiprocessor</groupId><artifactId>openapi-parser</artifactId><version>${openapi-parser.version}</version><scope>test</scope></dependency>
     <dependency>

@@ -16,3 +16,6 @@ alerts:
   typo: {webhook-file: a, template: '{"a": "{{txt}}"}'}
   unquoted: {webhook-file: a, template: '{"a": {{text}}}'}
   headers: {webhook-file: a, headers: {Host: b, X-Title: "{{text}}", X-Line: "a\nb", Authorization: Basic hunter2}}
+  server: {mail: root, smtp: "smtp://anna:hunter2@example.org", sendmail: /bin/mail}
+  clear: {mail: a@example.org, smtp: relay, tls: none, smtp-user: anna, ca-file: ca.pem}
+  local: {mail: a@example.org, password-file: a}

@@ -185,6 +185,13 @@ public final class Endpoints {
           NodeAlerts.class,
           "send a test alert from a node; returns the delivery results");
 
+  public static final Endpoint<MailSetup, MailTested> SET_UP_MAIL =
+      post(
+          "/v1/alerts/mail-setup",
+          MailSetup.class,
+          MailTested.class,
+          "test a mail server from all nodes, and store its password and certificates on them");
+
   public static final Endpoint<Mailboxes, Mailboxes> SHARE_ALERTS =
       post(
           "/v1/node-alerts/share",

@@ -24,8 +24,10 @@ public record NodeAlerts(NodeName node, Instant at, boolean sends, List<Recipien
    * @param pending the number of alerts that this node has queued
    * @param open the number of reported problems that are not resolved
    * @param dropped the number of alerts whose delivery was abandoned
-   * @param delivered this daemon's last successful delivery (UTC)
+   * @param delivered when the destination last accepted a message from this daemon (UTC)
    * @param failure the error of this node's last attempt, if it failed
+   * @param result which mail server or local mailer accepted this node's last message, with the
+   *     server's answer; absent after a failure, for other recipients and from older daemons
    */
   public record Recipient(
       String name,
@@ -35,7 +37,8 @@ public record NodeAlerts(NodeName node, Instant at, boolean sends, List<Recipien
       int open,
       long dropped,
       Optional<Instant> delivered,
-      Optional<String> failure) {
+      Optional<String> failure,
+      Optional<String> result) {
     public Recipient {
       kinds = List.copyOf(kinds);
     }

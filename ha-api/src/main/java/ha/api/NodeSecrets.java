@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param letterbox the key for encrypting secrets to this daemon
  * @param keys the names of the accepted cluster keys, starting with the one used for sending; empty
  *     if the step was not about keys
- * @param trial the result from a fence device, if the step contacted one
+ * @param trial the result from a fence device or a mail server, if the step contacted one
  */
 public record NodeSecrets(
     NodeName node, String letterbox, List<String> keys, Optional<Trial> trial) {
@@ -19,7 +19,7 @@ public record NodeSecrets(
   }
 
   /**
-   * The result of a request to a fence device.
+   * The result of a request to a fence device or a mail server.
    *
    * @param unknown true if it is unknown whether the device executed the request
    * @param detail a message without secrets

@@ -40,4 +40,10 @@ public sealed interface SecretStep {
 
   /** Delete the new password. */
   record DropPassword(DeviceId device) implements SecretStep {}
+
+  /** Send a test mail with the {@link MailSetup} in the letter. */
+  record TryMail(String letter, String cluster, String author) implements SecretStep {}
+
+  /** Store the password and the certificates of the {@link MailSetup} in the letter. */
+  record StoreMail(String letter) implements SecretStep {}
 }

@@ -36,6 +36,7 @@ public final class Session {
           Endpoints.START_JOB,
           Endpoints.PLAN_VM_RESIZE,
           Endpoints.SET_UP_BACKUP,
+          Endpoints.SET_UP_MAIL,
           Endpoints.RENEW_KEY,
           Endpoints.FENCE_PASSWORD);
 

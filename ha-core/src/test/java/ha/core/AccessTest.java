@@ -55,14 +55,15 @@ final class AccessTest {
   private static final String OF_ADMINS =
       "node-lacks restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit"
           + " apply ShutdownOrder TicketOrder ReplicaCurrentOrder FenceClearOrder FenceConfirmOrder"
-          + " LeadAloneOrder node-alerts/share node-alerts/relay jobs/start jobs/cancel jobs/submit"
-          + " jobs/report node-storage vms/plan-resize backups/setup node-backup-credentials"
-          + " console/enable tokens tokens/create tokens/revoke vms/choices";
+          + " LeadAloneOrder alerts/mail-setup node-alerts/share node-alerts/relay jobs/start"
+          + " jobs/cancel jobs/submit jobs/report node-storage vms/plan-resize backups/setup"
+          + " node-backup-credentials console/enable tokens tokens/create tokens/revoke"
+          + " vms/choices";
 
   private static final String NOT_IN_A_BROWSER =
       "node-lacks node-secrets key/renew key/accept fence-password fence-peer console console/close"
-          + " node-alerts/share node-alerts/relay jobs/submit jobs/report node-storage"
-          + " backups/setup node-backup-credentials console/enable tokens/create";
+          + " alerts/mail-setup node-alerts/share node-alerts/relay jobs/submit jobs/report"
+          + " node-storage backups/setup node-backup-credentials console/enable tokens/create";
 
   /** Requests for unknown nodes and resources, so that none is executed. */
   private static final List<Order> ORDERS = orders(new NodeName("zoe"), new ResourceId("none"));

@@ -6,6 +6,8 @@ import ha.api.FencePasswordChanged;
 import ha.api.KeyAcceptance;
 import ha.api.KeyRenewal;
 import ha.api.KeyRenewed;
+import ha.api.MailSetup;
+import ha.api.MailTested;
 import ha.api.Mailboxes;
 import ha.api.NodeFacts;
 import ha.api.NodeKeyList;
@@ -49,13 +51,15 @@ public interface LocalHandlers {
     HostInventory inventory(InventoryQuery query) throws Refusal, IOException, InterruptedException;
   }
 
-  /** The cluster key and the passwords of fence devices. */
+  /** The cluster key and the passwords of fence devices and mail servers. */
   interface SecretChangeCalls {
     KeyRenewed renewKey(KeyRenewal wanted, String author) throws Refusal;
 
     FencePasswordChanged changePassword(FencePasswordChange wanted, String author) throws Refusal;
 
-    NodeSecrets runStep(SecretStep step) throws Refusal;
+    MailTested setUpMail(MailSetup wanted, String author) throws Refusal;
+
+    NodeSecrets runStep(SecretStep step) throws Refusal, InterruptedException;
   }
 
   /** The public keys of the nodes. */

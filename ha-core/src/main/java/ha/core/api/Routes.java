@@ -150,6 +150,12 @@ public final class Routes {
     add(Endpoints.NODE_ALERTS, VIEWER).byNamedNode(AlertCalls.class, (s, _) -> s.recipients());
     add(Endpoints.TEST_ALERTS, OPERATOR)
         .byNamedNode(AlertCalls.class, (s, c) -> s.test(c.request().recipient(), c.author()));
+    add(Endpoints.SET_UP_MAIL, ADMIN)
+        .socketOnly()
+        .byReceiver(SecretChangeCalls.class, (s, c) -> s.setUpMail(c.request(), c.author()))
+        .serversOnly()
+        .auditText((a, r) ->
+            a.with("smtp=%s without=%s".formatted(r.mail().server().address(), r.without())));
     add(Endpoints.SHARE_ALERTS, ADMIN)
         .socketOnly()
         .byNamedNode(AlertCalls.class, (s, c) -> s.share(c.request()))

@@ -41,7 +41,7 @@ record AlertAgent(AlertDefinition.ByAgent agent, Path directory, UserPrograms pr
   }
 
   @Override
-  public void deliver(AlertMessage message, Duration timeout)
+  public Receipt deliver(AlertMessage message, Duration timeout)
       throws DeliveryException, InterruptedException {
     try (ClusterNameTool tool = ClusterNameTool.in(Path.of(System.getProperty("java.io.tmpdir")))) {
       for (Alert alert : message.alerts()) {
@@ -50,6 +50,7 @@ record AlertAgent(AlertDefinition.ByAgent agent, Path directory, UserPrograms pr
         programs.run(agent.program(), List.of(agent.program()), variables, timeout);
       }
     }
+    return Receipt.ACCEPTED;
   }
 
   private SortedMap<String, String> variables(AlertMessage message, Alert alert, Duration timeout)

@@ -59,6 +59,7 @@ final class AlertSender {
   private int relays;
   private Optional<Thread> inProgress = Optional.empty();
   private Optional<Instant> delivered = Optional.empty();
+  private Optional<String> result = Optional.empty();
   private Instant recorded = Instant.MIN;
   private Optional<DeliveryFailure> trouble = Optional.empty();
   private boolean dismissed;
@@ -251,7 +252,7 @@ final class AlertSender {
       settle(box -> box.delivered(alerts));
       for (Alert alert : alerts) {
         if (alert.kind() != AlertKind.RESOURCE && alert.kind() != AlertKind.ATTRIBUTE) {
-          LOG.info("alert recipient {}: delivered {}", name, AlertText.forLog(alert));
+          LOG.info("alert recipient {}: sent {}", name, AlertText.forLog(alert));
         }
       }
     }
@@ -309,8 +310,9 @@ final class AlertSender {
 
   private Optional<DeliveryException> deliver(AlertMessage message, Duration timeout)
       throws InterruptedException {
+    Receipt receipt;
     try {
-      transport.deliver(message, timeout);
+      receipt = transport.deliver(message, timeout);
     } catch (DeliveryException e) {
       return Optional.of(e);
     } catch (RuntimeException e) {
@@ -318,14 +320,27 @@ final class AlertSender {
       LOG.error("Bug: an alert to {} was not delivered", name, e);
       return Optional.of(DeliveryException.refused("internal error in the daemon; see its log"));
     }
-    synchronized (this) {
-      recordDelivery(context.wall().instant());
-      if (trouble.isPresent()) {
-        LOG.info("alert delivery to {} works again", name);
-        troubled(Optional.empty());
-      }
-    }
+    accepted(receipt, context.wall().instant(), message.test());
     return Optional.empty();
+  }
+
+  /** Records a test that was sent before this sender had its current settings. */
+  synchronized void passed(Receipt receipt, Instant at) {
+    accepted(receipt, at, true);
+    schedule.works();
+  }
+
+  private synchronized void accepted(Receipt receipt, Instant at, boolean ofTest) {
+    result = receipt.result();
+    if (receipt.failure().isPresent()) {
+      report(DeliveryException.unreached(receipt.failure().get()), ofTest);
+      return;
+    }
+    recordDelivery(at);
+    if (trouble.isPresent()) {
+      LOG.info("alert delivery to {} works again", name);
+      troubled(Optional.empty());
+    }
   }
 
   private void recordDelivery(Instant now) {
@@ -373,6 +388,7 @@ final class AlertSender {
         shared.open().size(),
         (forAll ? shared.dropped() : 0) + context.store().own().of(name).dropped(),
         delivered,
-        trouble.map(DeliveryFailure::why));
+        trouble.map(DeliveryFailure::why),
+        result.filter(_ -> trouble.isEmpty()));
   }
 }

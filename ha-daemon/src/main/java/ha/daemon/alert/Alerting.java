@@ -130,6 +130,15 @@ public final class Alerting implements LocalHandlers.AlertCalls {
                 _ -> new AlertSender(name, alert, transports.apply(alert.channel()), context)));
   }
 
+  /** Counts the test mail of a setup as a test of the recipient that has those settings. */
+  public void record(MailTrials trials) {
+    for (AlertSender sender : senders.values()) {
+      trials
+          .take(sender.definition().channel())
+          .ifPresent(test -> sender.passed(test.receipt(), test.at()));
+    }
+  }
+
   /** Queues the alerts for an event. */
   public void take(CoreEffect.AlertInput told) {
     Instant now = context.wall().instant();

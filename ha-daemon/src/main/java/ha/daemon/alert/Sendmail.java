@@ -23,7 +23,7 @@ record Sendmail(AlertDefinition.ByMail mail, UserPrograms programs) implements T
   }
 
   @Override
-  public void deliver(AlertMessage message, Duration timeout)
+  public Receipt deliver(AlertMessage message, Duration timeout)
       throws DeliveryException, InterruptedException {
     List<String> arguments =
         new ArrayList<>(
@@ -37,6 +37,15 @@ record Sendmail(AlertDefinition.ByMail mail, UserPrograms programs) implements T
     arguments.addAll(mail.to());
     programs.run(
         mail.sendmail(), arguments, new TreeMap<>(Map.of("HA_MAIL", text(message))), timeout);
+    // The check comes second, so that a wrong result cannot suppress an alert.
+    return new MailerRoutes(mail, programs)
+        .failure()
+        .map(
+            why -> Receipt.incomplete(why + "; configure a relay in it, or run hactl alerts setup"))
+        .orElse(
+            Receipt.of(
+                "handed to %s, which does not confirm the delivery; check that the mail arrives"
+                    .formatted(mail.sendmail())));
   }
 
   private String text(AlertMessage message) {

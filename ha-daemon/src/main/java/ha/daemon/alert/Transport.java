@@ -11,7 +11,7 @@ import java.time.Duration;
 /** Delivers messages to a recipient. Thread-safe and blocking. */
 interface Transport {
   /** Returns after the recipient has accepted the message. */
-  void deliver(AlertMessage message, Duration timeout)
+  Receipt deliver(AlertMessage message, Duration timeout)
       throws DeliveryException, InterruptedException;
 
   /** False if these alerts have to be split over several messages. */
@@ -33,6 +33,7 @@ interface Transport {
           new AlertAgent(agent, directory, new UserPrograms(agent.user(), commands));
       case AlertDefinition.ByMail mail ->
           new Sendmail(mail, new UserPrograms(mail.user(), commands));
+      case AlertDefinition.BySmtp mail -> new Smtp(mail, directory);
       case AlertDefinition.ByWebhook webhook ->
           new Webhook(webhook, directory, new ProxySettings(System.getenv()));
     };

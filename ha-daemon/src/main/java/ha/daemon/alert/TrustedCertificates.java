@@ -1,7 +1,9 @@
 package ha.daemon.alert;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -14,8 +16,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
-/** The CA certificates for HTTPS. The bundled Java runtime does not read those of the system. */
-final class TrustedCertificates {
+/**
+ * The CA certificates for HTTPS and SMTP. The bundled Java runtime does not read those of the
+ * system.
+ *
+ * @param file a PEM file
+ * @param pem the content of a PEM file that is not stored yet
+ */
+record TrustedCertificates(Optional<Path> file, Optional<String> pem) {
   private static final List<String> BUNDLES =
       List.of(
           "etc/ssl/certs/ca-certificates.crt", // Debian, Ubuntu
@@ -24,16 +32,38 @@ final class TrustedCertificates {
           "etc/ssl/ca-bundle.pem", // SUSE
           "etc/ssl/cert.pem"); // Alpine
 
-  private TrustedCertificates() {}
+  /** The certificates in the configured file, or else those of the system. */
+  static TrustedCertificates of(Optional<Path> configured) {
+    return new TrustedCertificates(
+        configured.or(() -> systemBundle(Path.of("/"))), Optional.empty());
+  }
+
+  static TrustedCertificates ofText(String pem) {
+    return new TrustedCertificates(Optional.empty(), Optional.of(pem));
+  }
 
   /** The bundle of the system whose root directory is {@code root}. */
   static Optional<Path> systemBundle(Path root) {
     return BUNDLES.stream().map(root::resolve).filter(Files::isRegularFile).findFirst();
   }
 
-  /** Sockets that trust only the certificates in a PEM file. */
-  static SSLSocketFactory sockets(Path file) throws DeliveryException {
-    try (InputStream in = Files.newInputStream(file)) {
+  /** The origin of the certificates, for messages. */
+  String source() {
+    return pem.isPresent()
+        ? "the given file"
+        : file.map(Path::toString)
+            .orElse("Java's built-in list, because the system has no CA bundle");
+  }
+
+  /** Sockets that trust only these certificates. */
+  SSLSocketFactory sockets() throws DeliveryException {
+    if (file.isEmpty() && pem.isEmpty()) {
+      return (SSLSocketFactory) SSLSocketFactory.getDefault();
+    }
+    try (InputStream in =
+        pem.isPresent()
+            ? new ByteArrayInputStream(pem.get().getBytes(StandardCharsets.UTF_8))
+            : Files.newInputStream(file.orElseThrow())) {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
       for (Certificate certificate :
@@ -47,7 +77,7 @@ final class TrustedCertificates {
       context.init(null, trust.getTrustManagers(), null);
       return context.getSocketFactory();
     } catch (IOException | GeneralSecurityException e) {
-      throw DeliveryException.unreached("no certificates can be read from " + file + ": " + e);
+      throw DeliveryException.unreached("no certificates can be read from " + source() + ": " + e);
     }
   }
 }

@@ -33,19 +33,8 @@ record UserPrograms(String user, Commands commands) {
     if (Tools.find(name).isEmpty()) {
       throw DeliveryException.unreached(name + " does not exist or is not executable");
     }
-    RunAs other = new RunAs(user, Optional.empty());
     boolean root = isRoot();
-    SortedMap<String, String> environment = Tools.environment();
-    environment.putAll(root ? other.environment() : Map.of());
-    environment.putAll(variables);
-    Command command =
-        new Command(
-            root ? other.arguments(arguments) : arguments,
-            environment,
-            Optional.of(Path.of("/")),
-            true);
-    CommandOutcome outcome = commands.run(command, MonoClock.SYSTEM.now().plus(timeout));
-    return switch (outcome) {
+    return switch (outcome(arguments, variables, timeout)) {
       case CommandOutcome.Exited e when e.code() == 0 -> e.output();
       case CommandOutcome.Exited e ->
           throw DeliveryException.refused(
@@ -60,6 +49,24 @@ record UserPrograms(String user, Commands commands) {
           throw DeliveryException.unreached(name + " timed out after " + Durations.text(timeout));
       case CommandOutcome.NotStarted e -> throw DeliveryException.unreached(e.reason());
     };
+  }
+
+  /** Like {@link #run}, but a failure of the program is a result. */
+  CommandOutcome outcome(
+      List<String> arguments, SortedMap<String, String> variables, Duration timeout)
+      throws DeliveryException, InterruptedException {
+    RunAs other = new RunAs(user, Optional.empty());
+    boolean root = isRoot();
+    SortedMap<String, String> environment = Tools.environment();
+    environment.putAll(root ? other.environment() : Map.of());
+    environment.putAll(variables);
+    Command command =
+        new Command(
+            root ? other.arguments(arguments) : arguments,
+            environment,
+            Optional.of(Path.of("/")),
+            true);
+    return commands.run(command, MonoClock.SYSTEM.now().plus(timeout));
   }
 
   private static boolean isRoot() throws DeliveryException {

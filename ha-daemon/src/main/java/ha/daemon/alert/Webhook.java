@@ -95,7 +95,7 @@ final class Webhook implements Transport {
   }
 
   @Override
-  public void deliver(AlertMessage message, Duration timeout)
+  public Receipt deliver(AlertMessage message, Duration timeout)
       throws DeliveryException, InterruptedException {
     String url = url();
     formatHint = webhook.isCustomized() ? "" : formatHint(url);
@@ -105,6 +105,7 @@ final class Webhook implements Transport {
             : "";
     try {
       new Post(WebhookRequest.of(webhook, url, token, message), timeout).run();
+      return Receipt.ACCEPTED;
     } catch (MalformedURLException | IllegalArgumentException e) {
       throw DeliveryException.unreached(
           "the URL or the token for "
@@ -133,7 +134,7 @@ final class Webhook implements Transport {
     private final Duration timeout;
     private final URL url;
     private final Optional<ProxySettings.HttpProxy> proxy;
-    private final Optional<Path> trusted;
+    private final TrustedCertificates trusted;
     private final String target;
     private volatile boolean connected;
 
@@ -142,11 +143,7 @@ final class Webhook implements Transport {
       this.timeout = timeout;
       this.url = URI.create(request.url()).toURL();
       this.proxy = proxies.proxyFor(url);
-      this.trusted =
-          webhook
-              .caFile()
-              .map(directory::resolve)
-              .or(() -> TrustedCertificates.systemBundle(Path.of("/")));
+      this.trusted = TrustedCertificates.of(webhook.caFile().map(directory::resolve));
       this.target = host(request.url()) + proxy.map(via -> " (via proxy " + via + ")").orElse("");
     }
 
@@ -184,12 +181,7 @@ final class Webhook implements Transport {
         return target + ": the proxy returned HTTP status " + tunnel.group(1);
       } else if (e.getCause() instanceof CertificateException) {
         return "%s: %s (trusted CAs: %s; set 'ca-file' to trust other CAs)"
-            .formatted(
-                target,
-                e.getMessage(),
-                trusted
-                    .map(Path::toString)
-                    .orElse("Java's built-in list, because the system has no CA bundle"));
+            .formatted(target, e.getMessage(), trusted.source());
       } else if (e instanceof SocketException || e instanceof SSLException) {
         return target + ": " + e.getMessage();
       }
@@ -205,8 +197,8 @@ final class Webhook implements Transport {
       connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
       connection.setRequestProperty("User-Agent", "had/" + Product.version());
       request.headers().forEach(connection::setRequestProperty);
-      if (connection instanceof HttpsURLConnection secure && trusted.isPresent()) {
-        secure.setSSLSocketFactory(TrustedCertificates.sockets(trusted.get()));
+      if (connection instanceof HttpsURLConnection secure) {
+        secure.setSSLSocketFactory(trusted.sockets());
       }
       return connection;
     }

@@ -12,6 +12,7 @@ import ha.core.call.DaemonError;
 import ha.core.controller.event.CoreEffect;
 import ha.core.controller.event.CoreEvent;
 import ha.daemon.alert.Alerting;
+import ha.daemon.alert.MailTrials;
 import ha.daemon.runtime.loop.Loop;
 import ha.model.definition.Definitions;
 import ha.model.message.Fix;
@@ -46,6 +47,7 @@ final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
 
   private final NodeConfig config;
   private final FailoverWatch failover;
+  private final MailTrials trials;
   private final Loop loop;
   private final BlockingQueue<CoreEffect.AlertInput> happened = new LinkedBlockingQueue<>(FLOOD);
   private final BlockingQueue<ApiView> views = new LinkedBlockingQueue<>(1);
@@ -57,7 +59,13 @@ final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
   private volatile boolean wantsView;
   private volatile boolean ending;
 
-  AlertAdapter(NodeConfig config, Definitions definitions, FailoverWatch failover, Loop loop) {
+  AlertAdapter(
+      NodeConfig config,
+      Definitions definitions,
+      FailoverWatch failover,
+      MailTrials trials,
+      Loop loop) {
+    this.trials = trials;
     this.failover = failover;
     this.config = config;
     this.definitions = definitions;
@@ -119,6 +127,7 @@ final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
       throw new Refusal(
           DaemonError.NO_SUCH_RECIPIENT,
           "no alert recipients are configured",
+          Fix.hactl("alerts", "setup", "--to", "ADDRESS", "--smtp", "HOST", "--user", "NAME"),
           Fix.hactl("config", "edit")
               .after("to add one under 'alerts' (see docs/guides/monitoring/alerts.md), run"));
     }
@@ -128,6 +137,7 @@ final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
   private Alerting current() {
     Alerting here = alerting.join();
     here.use(definitions);
+    here.record(trials);
     return here;
   }
 
@@ -167,6 +177,7 @@ final class AlertAdapter implements LocalHandlers.AlertCalls, AutoCloseable {
   private void process(Alerting here, Optional<ApiView> view) {
     try {
       here.use(definitions);
+      here.record(trials);
       for (CoreEffect.AlertInput told = happened.poll(); told != null; told = happened.poll()) {
         here.take(told);
       }

@@ -4,6 +4,8 @@ import ha.api.FencePasswordChange;
 import ha.api.FencePasswordChanged;
 import ha.api.KeyRenewal;
 import ha.api.KeyRenewed;
+import ha.api.MailSetup;
+import ha.api.MailTested;
 import ha.api.NodeSecrets;
 import ha.api.NodeSecrets.Trial;
 import ha.api.Refusal;
@@ -11,7 +13,12 @@ import ha.api.SecretStep;
 import ha.core.api.LocalHandlers.SecretChangeCalls;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
+import ha.core.call.DaemonError;
+import ha.daemon.alert.MailTrials;
 import ha.model.NodeName;
+import ha.model.json.Json;
+import ha.model.message.Fix;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +32,7 @@ public final class SecretCalls implements SecretChangeCalls {
 
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;
   private final LocalPasswords passwords;
+  private final MailTrials mail;
   private final SecretEncryption letterbox = new SecretEncryption();
 
   /**
@@ -34,11 +42,13 @@ public final class SecretCalls implements SecretChangeCalls {
       NodeName self,
       LocalClusterKeys keys,
       FenceDevices devices,
+      MailTrials mail,
       Function<ApiCall, CompletableFuture<ApiReply>> api) {
     this.self = self;
     this.keys = keys;
 
     this.passwords = new LocalPasswords(devices);
+    this.mail = mail;
     this.api = api;
   }
 
@@ -54,7 +64,12 @@ public final class SecretCalls implements SecretChangeCalls {
   }
 
   @Override
-  public NodeSecrets runStep(SecretStep step) throws Refusal {
+  public MailTested setUpMail(MailSetup wanted, String author) throws Refusal {
+    return new MailChange(self, new NodeRequests(api, author)).run(wanted);
+  }
+
+  @Override
+  public NodeSecrets runStep(SecretStep step) throws Refusal, InterruptedException {
     List<String> names = List.of();
     Optional<Trial> trial = Optional.empty();
     switch (step) {
@@ -69,7 +84,25 @@ public final class SecretCalls implements SecretChangeCalls {
       case SecretStep.ChangeAtDevice s -> trial = Optional.of(passwords.changeAtDevice(s.device()));
       case SecretStep.TakePassword s -> passwords.take(s.device());
       case SecretStep.DropPassword s -> passwords.drop(s.device());
+      case SecretStep.TryMail s ->
+          trial = Optional.of(mail.send(mailSetup(s.letter()), s.cluster(), s.author()));
+      case SecretStep.StoreMail s -> store(mailSetup(s.letter()));
     }
     return new NodeSecrets(self, letterbox.address(), names, trial);
+  }
+
+  private MailSetup mailSetup(String letter) {
+    return Json.read(letterbox.open(letter), MailSetup.class);
+  }
+
+  private void store(MailSetup setup) throws Refusal {
+    try {
+      mail.store(setup);
+    } catch (IOException e) {
+      throw new Refusal(
+          DaemonError.NODE_FILE_ERROR,
+          "the mail settings cannot be written: " + e.getMessage(),
+          Fix.advice("the configuration is unchanged; fix the cause, and repeat the command"));
+    }
   }
 }

@@ -63,6 +63,9 @@ final class AlertScene implements AutoCloseable {
   volatile BiFunction<NodeName, AlertMessage, Optional<DeliveryException>> errors =
       (_, _) -> Optional.empty();
 
+  /** The result of an accepted message. */
+  volatile Receipt receipt = Receipt.ACCEPTED;
+
   /** Also send through the transport that the configuration names. */
   volatile boolean realTransport;
 
@@ -268,7 +271,7 @@ final class AlertScene implements AutoCloseable {
     }
 
     @Override
-    public void deliver(AlertMessage message, Duration timeout)
+    public Receipt deliver(AlertMessage message, Duration timeout)
         throws DeliveryException, InterruptedException {
       offered.add(message);
       Optional<DeliveryException> error = errors.apply(from, message);
@@ -282,6 +285,7 @@ final class AlertScene implements AutoCloseable {
         throw DeliveryException.refused("no");
       }
       taken.add(message);
+      return receipt;
     }
 
     @Override

@@ -58,6 +58,23 @@ class RejectedAlertsTest {
   }
 
   @Test
+  void mailThatMissesAnAddressIsReportedButNotRepeated() throws InterruptedException {
+    try (AlertScene mail = new AlertScene(directory.resolve("mail"), "{mail: root}")) {
+      mail.receipt = Receipt.incomplete("no route");
+      mail.fails("web");
+      mail.pass(120);
+      assertThat(mail.offered).hasSize(1);
+      assertThat(mail.failing.get(AlertScene.ALICE)).endsWith("no route");
+      assertThat(mail.recordedDeliveries).isEmpty();
+
+      mail.receipt = Receipt.of("handed over");
+      mail.fails("db");
+      mail.pass(10);
+      assertThat(mail.failing).isEmpty();
+    }
+  }
+
+  @Test
   void aMessageThatIsTooLongIsSplit() throws InterruptedException {
     try (AlertScene scene = scene()) {
       rejects(scene, message -> message.text().length() > 2000);

@@ -147,6 +147,31 @@ class TransportTest {
   }
 
   @Test
+  void postfixFailsOnlyIfItCertainlyHasNoRoute() throws Exception {
+    Transport postfix =
+        of(
+            new AlertDefinition.ByMail(
+                List.of("root", "a@HOST.test", "b@example.test"),
+                NONE,
+                file("sendmail", "#!/bin/sh\ncat >/dev/null"),
+                USER));
+    file("postconf", "#!/bin/sh\ncat $0.out");
+
+    file("postconf.out", "error\nhost.test, localhost\n\n\n");
+    assertThat(postfix.deliver(plain(), LONG).failure().orElseThrow())
+        .startsWith("Postfix cannot route the mail to b@example.test");
+    for (String settings :
+        List.of(
+            "smtp\nhost.test\n",
+            "error\nhost.test example.test\n",
+            "error\nhash:/etc/postfix/domains\n",
+            "error\nhost.test\n\nhash:/etc/postfix/transport\n")) {
+      file("postconf.out", settings);
+      assertThat(postfix.deliver(plain(), LONG).result().orElseThrow()).startsWith("handed to");
+    }
+  }
+
+  @Test
   void webhookPostsJsonAndErrorsOmitItsSecrets() throws Exception {
     List<String> seen = new CopyOnWriteArrayList<>();
     AtomicInteger status = new AtomicInteger(204);

@@ -47,7 +47,7 @@ class KeyChangeTest {
   /** Each node has four steps: check, accept the new key, encrypt with it, and drop the old one. */
   private static final int STEPS = 4 * ALL.size();
 
-  private static final FenceDevices NO_DEVICES =
+  static final FenceDevices NO_DEVICES =
       new FenceDevices() {
         @Override
         public Optional<Definitions> definitions() {
@@ -79,7 +79,7 @@ class KeyChangeTest {
       store = new KeyStore(key(name), Optional.empty());
       ring = store.read();
       LocalClusterKeys keys = new LocalClusterKeys(store, ring, r -> ring = r);
-      wires.calls.put(name, new SecretCalls(name, keys, NO_DEVICES, wires::carry));
+      wires.calls.put(name, new SecretCalls(name, keys, NO_DEVICES, Wires.NO_MAIL, wires::carry));
     }
 
     String seals() {
@@ -144,7 +144,7 @@ class KeyChangeTest {
   /** Returns alice's handler, which calls the other nodes through {@code others}. */
   private SecretCalls alice(Function<ApiCall, CompletableFuture<ApiReply>> others) {
     LocalClusterKeys keys = new LocalClusterKeys(node(ALICE).store, node(ALICE).ring, ring -> {});
-    return new SecretCalls(ALICE, keys, NO_DEVICES, others);
+    return new SecretCalls(ALICE, keys, NO_DEVICES, Wires.NO_MAIL, others);
   }
 
   private void allHaveOnly(String key) {

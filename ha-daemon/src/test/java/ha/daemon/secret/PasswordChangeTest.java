@@ -132,7 +132,7 @@ class PasswordChangeTest {
       KeyFile.create(key);
       KeyStore store = new KeyStore(key, Optional.empty());
       LocalClusterKeys keys = new LocalClusterKeys(store, store.read(), ring -> {});
-      wires.calls.put(name, new SecretCalls(name, keys, node, wires::carry));
+      wires.calls.put(name, new SecretCalls(name, keys, node, Wires.NO_MAIL, wires::carry));
     }
   }
 

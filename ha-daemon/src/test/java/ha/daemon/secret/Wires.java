@@ -9,11 +9,13 @@ import ha.api.QueryString;
 import ha.core.api.Routes;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
+import ha.daemon.alert.MailTrials;
 import ha.jobs.NodeServices;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.snapshot.Standing;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ final class Wires {
   static final NodeName BOB = new NodeName("bob");
   static final NodeName CAROL = new NodeName("carol");
   static final List<NodeName> ALL = List.of(ALICE, BOB, CAROL);
+  static final MailTrials NO_MAIL = new MailTrials(ALICE, Path.of("/nonexistent"));
 
   final Map<NodeName, SecretCalls> calls = new TreeMap<>();
   final Map<NodeName, Standing> standings = new TreeMap<>();

@@ -52,6 +52,8 @@ public record AlertDefinition(
                 .flatMap(Optional::stream)
                 .toList();
         case ByMail _ -> List.of();
+        case BySmtp mail ->
+            Stream.of(mail.passwordFile(), mail.caFile()).flatMap(Optional::stream).toList();
       };
     }
 
@@ -144,6 +146,30 @@ public record AlertDefinition(
       implements Channel {
     public ByMail {
       to = List.copyOf(to);
+    }
+  }
+
+  /** Mail that is sent to an SMTP server. A login has both a user and a password file. */
+  public record BySmtp(
+      List<String> to,
+      Optional<String> from,
+      MailServer server,
+      Optional<String> user,
+      Optional<String> passwordFile,
+      Optional<String> caFile)
+      implements Channel {
+    public BySmtp {
+      to = List.copyOf(to);
+    }
+
+    /** The sender address. Most providers accept only the address of the account. */
+    public String sender() {
+      return from.or(() -> user.filter(BySmtp::isAddress)).orElseGet(to::getFirst);
+    }
+
+    /** Whether the text is an email address with a domain. */
+    public static boolean isAddress(String text) {
+      return text.matches("\\w[\\w.+=%'-]*@[A-Za-z0-9.-]+");
     }
   }
 }

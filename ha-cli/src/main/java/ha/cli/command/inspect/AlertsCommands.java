@@ -25,10 +25,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The commands that show and test alert delivery. */
+/** The commands that set up, show and test alert delivery. */
 public record AlertsCommands(Context context) {
   public CommandLine group() {
-    return new CommandLine(new Show()).addSubcommand(new Test());
+    return new CommandLine(new Show())
+        .addSubcommand(new SetUpAlertsCommand(context))
+        .addSubcommand(new Test());
   }
 
   /** {@code hactl alerts}. */
@@ -47,8 +49,7 @@ public record AlertsCommands(Context context) {
           survey,
           page -> {
             if (survey.names().isEmpty()) {
-              page.remark(
-                  "No alert recipients are configured. See docs/guides/monitoring/alerts.md.");
+              page.remark("No alert recipients are configured. For email, run: hactl alerts setup");
             }
             survey.names().forEach(name -> recipient(name, survey, page));
             survey.nodes().stream()
@@ -74,7 +75,7 @@ public record AlertsCommands(Context context) {
       Instant now = survey.nodes().getFirst().at();
       row(
           table,
-          "delivered",
+          "last sent",
           all.entrySet().stream()
               .filter(one -> one.getValue().delivered().isPresent())
               .max(Comparator.comparing(one -> one.getValue().delivered().orElseThrow()))
@@ -113,7 +114,7 @@ public record AlertsCommands(Context context) {
       description = {
         "Send a test alert from every node to every recipient. All nodes are tested, because any"
             + " node may have to send real alerts.",
-        "Exits with code 1 if a test alert is not delivered."
+        "Exits with code 1 if a test alert is not accepted, or if the local mailer cannot route it."
       })
   private final class Test implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "ALERT", description = "Send only to this recipient.")
@@ -139,7 +140,8 @@ public record AlertsCommands(Context context) {
                           (one.failure().isEmpty() ? Line.GOOD : Line.BAD)
                               .plus(Tone.STRONG, recipient),
                           Line.of("from " + node),
-                          Line.of(one.failure().orElse("delivered: " + one.channel()))));
+                          Line.of(
+                              one.failure().or(one::result).orElse("accepted: " + one.channel()))));
             }
             table.onto(page, 0);
             survey.silentOnto(page);

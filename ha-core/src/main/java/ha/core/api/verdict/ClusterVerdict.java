@@ -123,7 +123,7 @@ public final class ClusterVerdict {
       answer.fault(
           VerdictCode.ALERT_RECIPIENT_MISSING.reason(
               "the cluster has no alert recipient, so it notifies nobody of a failure",
-              Fix.hactl("config", "edit").after("add a recipient under 'alerts'")));
+              Fix.hactl("alerts", "setup", "--to", "ADDRESS", "--smtp", "HOST", "--user", "NAME")));
     } else if (recipients.isEmpty()) {
       answer.fault(
           VerdictCode.ALERT_RECIPIENT_MISSING.reason(

@@ -4,6 +4,8 @@ import ha.model.Durations;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.AlertKind;
 import ha.model.definition.DefinitionKeys;
+import ha.model.definition.MailServer;
+import ha.model.definition.MailServer.MailTls;
 import ha.model.key.Keys;
 import ha.model.key.Kind;
 import ha.model.key.Spelling;
@@ -23,14 +25,18 @@ record AlertReader(ReadContext context) {
   private static final Keys AGENT = DefinitionKeys.of("alert agent");
   private static final Keys WEBHOOK = DefinitionKeys.of("webhook");
   private static final Keys MAIL = DefinitionKeys.of("mail");
+  private static final Keys SMTP = DefinitionKeys.of("smtp");
+  private static final Keys SENDMAIL = DefinitionKeys.of("sendmail");
   private static final Keys RUN = DefinitionKeys.of("alert program");
-  private static final Keys ALL = WEBHOOK.and(MAIL).and(AGENT).and(RUN).and(ANY);
+  private static final Keys ALL =
+      WEBHOOK.and(MAIL).and(SMTP).and(SENDMAIL).and(AGENT).and(RUN).and(ANY);
   private static final List<String> CHANNELS = List.of("webhook", "webhook-file", "mail", "agent");
   private static final Kind KINDS =
       new Kind.Word(Arrays.stream(AlertKind.values()).map(Spelling::of).toList());
 
   private static final Pattern ADDRESS = Pattern.compile("\\w[\\w.+=%'-]*(@[A-Za-z0-9.-]+)?");
   private static final Pattern USER = Pattern.compile("\\w[\\w.@-]*");
+  private static final Pattern LOGIN = Pattern.compile("\\P{Cc}{1,255}");
   private static final Pattern PROGRAM = Pattern.compile("/.*[^/]");
 
   SortedMap<String, AlertDefinition> read(List<Yaml.Entry> all) {
@@ -65,7 +71,10 @@ record AlertReader(ReadContext context) {
     AlertDefinition.Channel channel =
         switch (named.getFirst()) {
           case "agent" -> agent(context.fields(mapping, owner, AGENT.and(RUN).and(ANY)));
-          case "mail" -> mail(context.fields(mapping, owner, MAIL.and(ANY).and(RUN)));
+          case "mail" ->
+              mapping.has("smtp")
+                  ? smtp(context.fields(mapping, owner, MAIL.and(SMTP).and(ANY)))
+                  : mail(context.fields(mapping, owner, MAIL.and(SENDMAIL).and(ANY).and(RUN)));
           default -> new WebhookReader(context.fields(mapping, owner, WEBHOOK.and(ANY))).read();
         };
     List<AlertKind> kinds =
@@ -136,6 +145,53 @@ record AlertReader(ReadContext context) {
         fields.take("from").flatMap(value -> address(value, "from")),
         program(fields, "sendmail").orElseGet(() -> ALL.get("sendmail").standard()),
         user(fields));
+  }
+
+  private AlertDefinition.Channel smtp(Fields fields) {
+    Optional<MailTls> tls = fields.givenWord("tls", MailTls.class);
+    Optional<String> address = fields.given("smtp");
+    Optional<MailServer> server = address.flatMap(text -> MailServer.parse(text, tls));
+    if (address.isPresent() && server.isEmpty()) {
+      // The finding omits the value, which may be a URL with a password.
+      fields.refuse(
+          FindingCode.CONFIG_INVALID_VALUE,
+          "smtp",
+          "the value of 'smtp' is not the address of a mail server",
+          MailServer.EXPECTED,
+          "write smtp: " + SMTP.get("smtp").example());
+    }
+    if (fields.has("smtp-user") != fields.has("password-file")) {
+      fields.error(
+          FindingCode.CONFIG_MISSING_KEY,
+          fields.owner() + " has an incomplete login",
+          "both 'smtp-user' and 'password-file', or neither",
+          "run hactl alerts setup, which also stores the password on all nodes");
+    }
+    if (tls.equals(Optional.of(MailTls.NONE))) {
+      for (String key : List.of("smtp-user", "ca-file")) {
+        fields.refuse(
+            FindingCode.CONFIG_CONFLICTING_KEYS,
+            key,
+            fields.owner() + " has '" + key + "', but 'tls: none' turns the encryption off",
+            "a login or a CA only with TLS",
+            "remove 'tls: none', or remove '" + key + "'");
+      }
+    }
+    return new AlertDefinition.BySmtp(
+        list(fields, "mail", one -> fullAddress(one, "mail")),
+        fields.take("from").flatMap(value -> fullAddress(value, "from")),
+        server.orElse(new MailServer("", 0, MailTls.STARTTLS)),
+        fields.take("smtp-user").flatMap(value -> formed(value, "smtp-user", LOGIN, "a user name")),
+        fields.given("password-file"),
+        fields.given("ca-file"));
+  }
+
+  private Optional<String> fullAddress(Yaml value, String key) {
+    String expected = "an email address with a domain and without a display name";
+    return context.plain(
+        value,
+        key,
+        Kind.Form.of(AlertDefinition.BySmtp::isAddress, expected, ALL.get(key).example()));
   }
 
   private Optional<String> program(Fields fields, String key) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -44,6 +45,19 @@ public record YamlEdit(String text, Yaml root) {
         ? this
         : checked(new YamlSplicer(text).put(path, YamlEmitter.flow(value)), expected, path)
             .withBlock(path, value);
+  }
+
+  /** The entries of the mapping at a path, as values for {@link #put}. Empty if there is none. */
+  public Map<String, Object> mappingAt(List<String> path) {
+    Object found = data(root);
+    for (String key : path) {
+      found = found instanceof Map<?, ?> map ? map.get(key) : null;
+    }
+    Map<String, Object> entries = new TreeMap<>();
+    if (found instanceof Map<?, ?> map) {
+      map.forEach((key, value) -> entries.put(key.toString(), value));
+    }
+    return entries;
   }
 
   /** Writes a text of several lines as a literal block, where that has the same value. */

@@ -1,6 +1,7 @@
 package ha.model.yaml.write;
 
 import ha.model.definition.AlertDefinition;
+import ha.model.definition.MailServer;
 import ha.model.definition.WebhookTemplate;
 import java.util.Map;
 
@@ -20,7 +21,8 @@ final class AlertWriter {
 
   private static MappingWriter channel(AlertDefinition.Channel channel) {
     MappingWriter written =
-        new MappingWriter("alert", "alert agent", "alert program", "mail", "webhook");
+        new MappingWriter(
+            "alert", "alert agent", "alert program", "mail", "smtp", "sendmail", "webhook");
     return switch (channel) {
       case AlertDefinition.ByAgent agent ->
           written
@@ -35,6 +37,15 @@ final class AlertWriter {
               .put("from", mail.from())
               .put("sendmail", mail.sendmail())
               .put("user", mail.user());
+      case AlertDefinition.BySmtp mail ->
+          written
+              .put("mail", mail.to())
+              .put("from", mail.from())
+              .put("smtp", mail.server().address())
+              .put("tls", mail.server().tls(), MailServer.defaultTls(mail.server().port()))
+              .put("smtp-user", mail.user())
+              .put("password-file", mail.passwordFile())
+              .put("ca-file", mail.caFile());
       case AlertDefinition.ByWebhook webhook ->
           written
               .put("webhook", webhook.url())
