@@ -79,7 +79,13 @@ record MailerRoutes(AlertDefinition.ByMail mail, UserPrograms programs) {
     if (!(run(command) instanceof CommandOutcome.Exited e) || e.code() != 0) {
       return Optional.empty();
     }
-    List<String> values = e.output().toLowerCase(Locale.ROOT).strip().lines().toList();
+    List<String> values =
+        e.output()
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("(?m)^\\S+: warning: .*\n", "")
+            .strip()
+            .lines()
+            .toList();
     // A third line is another route, and a colon or slash is a table of local domains.
     if (values.size() != 2
         || !values.getFirst().matches("error(:.*)?")

@@ -46,6 +46,7 @@ public final class EximServer implements AutoCloseable {
       keep_environment =
       spool_directory = DIRECTORY/spool
       log_file_path = DIRECTORY/%slog
+      pid_file_path = DIRECTORY/pid
       queue_only
       smtp_accept_max = 0
       local_interfaces = <; 127.0.0.1
@@ -120,7 +121,7 @@ public final class EximServer implements AutoCloseable {
     for (ServerSocket socket : reserved) {
       socket.close();
     }
-    process = start(PROGRAM + " -C exim.conf -bdf -oP " + directory.resolve("pid"));
+    process = start(PROGRAM + " -C exim.conf -bdf");
     await().atMost(Duration.ofMinutes(1)).until(this::listens);
   }
 

@@ -157,7 +157,7 @@ class TransportTest {
                 USER));
     file("postconf", "#!/bin/sh\ncat $0.out");
 
-    file("postconf.out", "error\nhost.test, localhost\n\n\n");
+    file("postconf.out", "postconf: warning: unused parameter\nerror\nhost.test, localhost\n\n\n");
     assertThat(postfix.deliver(plain(), LONG).failure().orElseThrow())
         .startsWith("Postfix cannot route the mail to b@example.test");
     for (String settings :
