@@ -25,6 +25,7 @@ final class KeyFormatsTest {
           auto-timeout | 8 | fence-devices: {a: {agent: watchdog, auto-timeout: 20s}}
           auto-timeout | 9 | fence-devices: {a: {agent: disk, auto-timeout: 20s}}
           hanging-disk-timeout | 9 | cluster: {name: a, hanging-disk-timeout: 3min}
+          smtp | 10 | alerts: {mail: {mail: a@example.org, smtp: relay}}
           """)
   void aKeyIsTooNewOnlyBeforeItsFormat(String key, int format, String section) {
     String yaml =
