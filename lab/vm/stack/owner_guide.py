@@ -94,7 +94,7 @@ def boot_site(lab: StockLab) -> None:
 def terminal(host: str, script: str) -> list[str]:
     options = ("StrictHostKeyChecking=no", "UserKnownHostsFile=/dev/null", "LogLevel=ERROR", "BatchMode=yes")
     login = ["ssh", "-tt", "-F", "none", "-i", str(layout.NODE_KEY), *(f"-o{option}" for option in options)]
-    return [*login, f"root@10.0.0.{layout.number(host)}", script]
+    return [*login, f"root@10.0.0.{layout.number(host)}", f"export LANG=C.UTF-8; {script}"]
 
 
 def follow_installation(lab: StockLab) -> None:

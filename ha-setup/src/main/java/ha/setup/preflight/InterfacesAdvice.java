@@ -1,5 +1,6 @@
 package ha.setup.preflight;
 
+import ha.model.system.OptionalFiles;
 import ha.setup.preflight.FactSource.ToolFailure;
 import ha.setup.preflight.HostFacts.OwnAddress;
 import java.net.InetAddress;
@@ -93,12 +94,13 @@ record InterfacesAdvice(FactSource source, List<OwnAddress> addresses) {
         "    address " + network + number + "/24");
   }
 
-  /** The wired ports that have no address, and belong to no bridge or bond. */
+  /** The wired ports that have no address, and carry no bridge, bond or VLAN. */
   private List<String> freePorts() {
     return source.in("/sys/class/net").stream()
         .filter(port -> Files.exists(port.resolve("device")))
         .filter(port ->
-            !Files.exists(port.resolve("master")) && !Files.exists(port.resolve("wireless")))
+            OptionalFiles.entries(port, "upper_*").isEmpty()
+                && !Files.exists(port.resolve("wireless")))
         .map(Path::getFileName)
         .map(String::valueOf)
         .filter(name -> addresses.stream().noneMatch(own -> own.port().equals(name)))

@@ -59,7 +59,9 @@ final class HostPreparationTest {
 
   @Test
   void aServerWithABridgeAndOnePortNeedsNoChange() throws IOException {
-    machine.file("/sys/class/net/br0/bridge/stp_state", "0").file("/sys/class/net/eno2/master", "");
+    machine
+        .file("/sys/class/net/br0/bridge/stp_state", "0")
+        .file("/sys/class/net/eno2/upper_br0", "");
 
     assertThat(host().networkAdvice(1, true)).isEmpty();
   }

@@ -274,18 +274,18 @@ final class JobView {
       case DRILL -> "the drill has passed; for its report, run: hactl drill --report";
       case REHEARSAL -> "the rehearsal has passed";
       case EXPORT_VM -> exported(job.plan().detail(ExportDetail.class).orElseThrow());
-      case REMOVE ->
-          name
-              + (keepsFiles(job.plan())
-                  ? " was removed, but its files remain on the file system"
-                  : " and its data were deleted");
+      case REMOVE -> name + removed(job.plan());
       case BENCH -> "the benchmark is complete, and its scratch volumes were deleted";
     };
   }
 
-  private static boolean keepsFiles(JobPlan plan) {
-    return plan.volumes().stream().anyMatch(ManagedVolume::hasFiles)
-        && plan.steps().stream().noneMatch(step -> step.action() == JobAction.DELETE_FILES);
+  private static String removed(JobPlan plan) {
+    boolean keepsFiles =
+        plan.volumes().stream().anyMatch(ManagedVolume::hasFiles)
+            && plan.steps().stream().noneMatch(step -> step.action() == JobAction.DELETE_FILES);
+    return keepsFiles
+        ? " was removed, but its files remain on the file system"
+        : " and its data were deleted";
   }
 
   private static String patched(PatchDetail patch) {
