@@ -35,92 +35,104 @@ markdown_extensions:
 nav:
   - Home: README.md
   - Contents: docs/README.md
-  - Tutorials:
-      - docs/tutorials/demo.md
-      - docs/tutorials/first-vm.md
-      - docs/tutorials/backup-and-restore.md
-      - docs/tutorials/web-service.md
-      - docs/tutorials/xen-on-drbd.md
-  - Guides:
-      - Setup:
-          - docs/guides/install.md
-          - docs/guides/acceptance-checklist.md
-          - docs/guides/migrate-from-pacemaker.md
+  - Owner's guide:
+      - docs/owner/plan.md
+      - docs/owner/install.md
+      - docs/owner/first-vm.md
+      - docs/owner/import.md
+      - docs/owner/daily-work.md
+      - docs/owner/backups.md
+      - docs/owner/restore.md
+      - docs/owner/alerts-and-ups.md
+      - docs/owner/drill.md
+      - docs/owner/patch-and-upgrade.md
+      - docs/owner/replace-hardware.md
+      - docs/owner/problems.md
+  - More about VMs:
+      - Tutorials:
+          - docs/tutorials/demo.md
+          - docs/tutorials/backup-and-restore.md
+          - docs/tutorials/xen-on-drbd.md
       - Virtual machines:
           - docs/guides/vms/create-and-change.md
           - docs/guides/vms/migrate-and-stop.md
-          - docs/guides/vms/import.md
           - docs/guides/vms/images.md
           - docs/guides/vms/uefi-and-tpm.md
-          - docs/guides/vms/disk-files.md
           - docs/guides/vms/snapshots.md
-          - docs/guides/vms/backups.md
-          - docs/guides/vms/restore.md
-          - docs/guides/vms/offsite.md
           - docs/guides/vms/checks.md
           - docs/guides/vms/network-failures.md
+          - docs/guides/vms/disk-files.md
           - docs/guides/vms/xen-and-libvirt.md
+      - Backups:
+          - docs/guides/vms/backups.md
+          - docs/guides/vms/offsite.md
+          - docs/guides/vms/restore.md
+          - docs/guides/operations/backup.md
       - Storage:
           - docs/guides/storage/volumes.md
           - docs/guides/storage/disk-failures.md
           - docs/guides/storage/one-server.md
-          - docs/guides/storage/manual-setup.md
       - Fencing:
           - docs/guides/fencing/configure.md
+          - docs/guides/fencing/nas.md
+          - docs/guides/fencing/witness.md
           - docs/guides/fencing/redfish.md
           - docs/guides/fencing/test-devices.md
           - docs/guides/fencing/takeover-window.md
-          - docs/guides/fencing/witness.md
-          - docs/guides/fencing/nas.md
-      - Operations:
-          - docs/guides/operations/status-and-control.md
-          - docs/guides/operations/services.md
-          - docs/guides/operations/simulate.md
-          - docs/guides/operations/web-console.md
-          - docs/guides/operations/jobs.md
+      - Servers:
           - docs/guides/operations/maintenance.md
           - docs/guides/operations/power-failure.md
           - docs/guides/operations/nodes.md
           - docs/guides/operations/upgrade.md
-          - docs/guides/operations/distribution-upgrade.md
-          - docs/guides/operations/drill.md
-          - docs/guides/operations/backup.md
-          - docs/guides/operations/access.md
+          - docs/guides/host-problems.md
+      - Console and access:
+          - docs/guides/operations/web-console.md
           - docs/guides/operations/tokens.md
+          - docs/guides/operations/access.md
           - docs/guides/operations/keys.md
+          - docs/guides/operations/jobs.md
       - Monitoring:
           - docs/guides/monitoring/alerts.md
           - docs/guides/monitoring/prometheus.md
           - docs/guides/monitoring/doctor.md
           - docs/guides/monitoring/hardware.md
           - docs/guides/monitoring/outages.md
-      - Problems:
+  - Services and Pacemaker:
+      - Services:
+          - docs/tutorials/web-service.md
+          - docs/guides/install.md
+          - docs/guides/operations/services.md
+          - docs/guides/operations/status-and-control.md
+          - docs/guides/operations/simulate.md
+          - docs/guides/storage/manual-setup.md
           - docs/guides/troubleshooting.md
-          - docs/guides/host-problems.md
-  - Concepts:
-      - docs/concepts/overview.md
-      - docs/concepts/failure-detection.md
-      - docs/concepts/quorum.md
-      - docs/concepts/single-failures.md
-      - docs/concepts/safety-rules.md
-      - docs/concepts/limits.md
-      - SECURITY.md
-      - docs/concepts/performance.md
-      - docs/concepts/glossary.md
+      - Pacemaker:
+          - docs/guides/migrate-from-pacemaker.md
+          - docs/reference/pcs-and-crm.md
+          - docs/reference/scheduler-differences.md
   - Reference:
-      - docs/reference/requirements.md
-      - docs/reference/commands.md
-      - docs/reference/configuration.md
-      - config-examples/README.md
-      - config-examples/ansible/README.md
-      - docs/reference/agents.md
-      - docs/reference/agent-parameters.md
-      - docs/reference/api.md
-      - docs/reference/codes.md
-      - docs/reference/files.md
-      - docs/reference/pcs-and-crm.md
-      - docs/reference/scheduler-differences.md
-      - CHANGELOG.md
+      - Commands and settings:
+          - docs/reference/requirements.md
+          - docs/reference/commands.md
+          - docs/reference/configuration.md
+          - config-examples/README.md
+          - config-examples/ansible/README.md
+          - docs/reference/agents.md
+          - docs/reference/agent-parameters.md
+          - docs/reference/api.md
+          - docs/reference/codes.md
+          - docs/reference/files.md
+          - CHANGELOG.md
+      - Concepts:
+          - docs/concepts/overview.md
+          - docs/concepts/failure-detection.md
+          - docs/concepts/quorum.md
+          - docs/concepts/single-failures.md
+          - docs/concepts/safety-rules.md
+          - docs/concepts/limits.md
+          - SECURITY.md
+          - docs/concepts/performance.md
+          - docs/concepts/glossary.md
   - Development:
       - Code:
           - docs/development/architecture.md
@@ -131,6 +143,7 @@ nav:
           - docs/development/checklists/new-command.md
           - docs/development/checklists/new-job.md
           - docs/development/checklists/new-constraint.md
+          - docs/development/snapshot-upgrades.md
       - Testing:
           - docs/development/simulation.md
           - docs/development/specifications.md

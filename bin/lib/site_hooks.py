@@ -35,7 +35,7 @@ def on_files(files: Files, config: Any) -> Files:
     for page in sorted(set(pending) - set(navigation_pages(config["nav"]))):
         log.warning("%s is not in the navigation. Add it to 'nav' in mkdocs.yml.", page)
     subprocess.run([ROOT / "packaging/moved-pages", MOVED / "docs"], check=True)
-    found = {f"docs/{page.name}" for page in MOVED.glob("docs/*.md")}
+    found = {page.relative_to(MOVED).as_posix() for page in MOVED.glob("docs/**/*.md")}
     while pending:
         name = pending.pop()
         if name not in found:

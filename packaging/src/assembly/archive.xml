@@ -21,7 +21,7 @@
     <fileSet>
       <directory>target/ha/docs</directory>
       <outputDirectory>docs</outputDirectory>
-      <includes><include>*.md</include></includes>
+      <includes><include>*.md</include><include>guides/acceptance-checklist.md</include></includes>
       <excludes><exclude>README.md</exclude></excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

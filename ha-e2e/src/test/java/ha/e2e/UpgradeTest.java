@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests a rolling upgrade while resources run; see docs/guides/operations/upgrade.md. */
+/** Tests a rolling upgrade while resources run; see docs/owner/patch-and-upgrade.md. */
 @Slow
 class UpgradeTest {
   @RegisterExtension

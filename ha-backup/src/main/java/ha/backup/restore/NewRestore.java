@@ -290,8 +290,7 @@ final class NewRestore {
       if (other.hasClusterFileSystem() && other.id().equals(saved.id())) {
         throw RestoreRequests.mismatch(
             "an OCFS2 volume cannot be mounted beside its original",
-            Fix.advice(
-                "add --in-place, or see \"Restore single files\" in docs/guides/vms/restore.md"));
+            Fix.advice("add --in-place, or see \"Restore single files\" in docs/owner/restore.md"));
       }
     }
     ManagedVolume volume =

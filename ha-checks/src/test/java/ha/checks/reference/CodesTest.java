@@ -29,7 +29,7 @@ class CodesTest {
       `hactl explain --code CODE`.
 
       Scripts should match on the code, because the text of a message can change between versions.
-      To start from a symptom instead, see [Troubleshooting](../guides/troubleshooting.md).
+      To start from a symptom instead, see [Problems by symptom](../owner/problems.md).
 
       """;
 

@@ -76,7 +76,7 @@ public record CpuSupport(String vendor, List<String> models) {
               SetupCode.CPU_DIFFERS,
               "the CPU of %s is from another vendor (%s, not %s), so the VMs need a restart to move there; a live migration can crash them"
                   .formatted(node, vendor, formerVendor),
-              "see \"Move to new hardware\" in docs/guides/operations/nodes.md"));
+              "see \"Move to new hardware\" in docs/owner/replace-hardware.md"));
     }
     return issues;
   }

@@ -81,8 +81,8 @@ record PreviousSetupCheck(
           PreflightIssue.unseen(
               SetupCode.PREVIOUS_SETUP_FOUND,
               "the cluster state in " + state + " cannot be read: " + e.getMessage(),
-              "run the command as root; if the state is damaged, see \"Replace a node\" in"
-                  + " docs/guides/operations/nodes.md"));
+              "run the command as root; if the state is damaged, see \"Replace a server\" in"
+                  + " docs/owner/replace-hardware.md"));
       return Optional.empty();
     }
   }

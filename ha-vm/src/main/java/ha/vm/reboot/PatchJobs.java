@@ -69,7 +69,7 @@ public record PatchJobs(JobDraft draft) {
       draft.warnings.add(
           "If a package source has a newer version of ha, the updates install it, and a downgrade"
               + " may become impossible. To check that version first, follow"
-              + " docs/guides/operations/upgrade.md.");
+              + " docs/owner/patch-and-upgrade.md.");
     }
     if (request.mode() != PatchMode.RETIRE) {
       job.byLeader(
