@@ -168,10 +168,14 @@ public final class InitCommand implements Callable<Integer> {
     if (vms) {
       protection.addTieBreaker(tieBreaker());
     }
-    int tested =
-        untested.isPresent()
-            ? new SetupCheck(context, server.questions()).of(server.here().name(), untested.get())
-            : ExitCode.OK;
+    int tested = ExitCode.OK;
+    if (untested.isPresent()) {
+      SetupCheck check = new SetupCheck(context, server.questions());
+      tested = check.of(server.here().name(), untested.get());
+      if (vms) {
+        check.awaitBoot(untested.get());
+      }
+    }
     return Math.max(tested, vms ? protection.finish() : ExitCode.OK);
   }
 

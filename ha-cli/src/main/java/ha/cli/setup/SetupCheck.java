@@ -6,6 +6,7 @@ import ha.api.Reply;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
 import ha.model.snapshot.Standing;
@@ -21,6 +22,7 @@ import java.util.function.IntSupplier;
 record SetupCheck(Context context, SetupQuestions questions) {
   private static final int MAX_ATTEMPTS = 3;
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(20);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
   /** Tests the fence devices of both nodes, and offers a real power cycle. */
@@ -86,8 +88,25 @@ record SetupCheck(Context context, SetupQuestions questions) {
 
   /** Waits until all nodes are members and the cluster has settled. */
   void awaitWhole() throws SetupFailure {
+    awaitWhole(TIMEOUT);
+  }
+
+  /** After a power cycle, the firmware of a real server can take many minutes. */
+  void awaitBoot(String server) throws SetupFailure {
+    if (RunningCluster.away(new Session(context).status()).contains(new NodeName(server))) {
+      questions
+          .dialogue()
+          .say(
+              "Waiting until "
+                  + server
+                  + " has booted. To continue later, press Ctrl-C and run: hactl init --vms");
+      awaitWhole(BOOT_TIMEOUT);
+    }
+  }
+
+  private void awaitWhole(Duration timeout) throws SetupFailure {
     Session session = new Session(context);
-    long end = System.nanoTime() + TIMEOUT.toNanos();
+    long end = System.nanoTime() + timeout.toNanos();
     while (System.nanoTime() < end) {
       if (session.attempt(Endpoints.STATUS)
               instanceof Reply.Done<ClusterStatus>(ClusterStatus status)
@@ -99,6 +118,8 @@ record SetupCheck(Context context, SetupQuestions questions) {
       LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
     }
     throw new SetupFailure(
-        SetupCode.CLUSTER_NOT_FORMED, "the cluster is not healthy after 2 minutes", "hactl status");
+        SetupCode.CLUSTER_NOT_FORMED,
+        "the cluster is not healthy after " + timeout.toMinutes() + " minutes",
+        "hactl status");
   }
 }

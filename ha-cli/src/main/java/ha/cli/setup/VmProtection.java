@@ -34,6 +34,11 @@ final class VmProtection {
   private boolean nasSkipped;
   private boolean failed;
 
+  // After a failed test mail, the previous answers are proposed.
+  private String to = "";
+  private String server = "";
+  private String user = "";
+
   private interface SetupPart {
     void run() throws SetupFailure;
   }
@@ -133,12 +138,12 @@ final class VmProtection {
   }
 
   private void alerts() throws SetupFailure {
-    String to = questions.askOptional("mail-to", "", _ -> "");
+    to = questions.askOptional("mail-to", to, _ -> "");
     if (to.isEmpty()) {
       return;
     }
-    String server = questions.ask("smtp-server", "", SetupQuestions::needed);
-    String user = questions.askOptional("smtp-user", "", _ -> "");
+    server = questions.ask("smtp-server", server, SetupQuestions::needed);
+    user = questions.askOptional("smtp-user", user, _ -> "");
     List<String> words =
         new ArrayList<>(List.of("alerts", "setup", "--to=" + to, "--smtp=" + server));
     if (!user.isEmpty()) {
