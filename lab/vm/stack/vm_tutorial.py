@@ -83,7 +83,10 @@ def run_setup(lab: Lab, options: str = "") -> str:
             join = lab.alice.must(f"until {find}; do [ ! -e setup.end ] || {{ cat setup.log; exit 1; }}; sleep 2; done")
             node.must(f"set -o pipefail; {join.strip()} --answers answers.yaml 2>&1 | tee setup.log", TIMEOUT)
 
-    lab.together(set_up)
+    try:
+        lab.together(set_up)
+    except LabError as error:
+        raise LabError(f"{error}\nThe whole output on alice:\n{lab.alice.run('cat setup.log')[1]}") from None
     output: str = lab.alice.must("cat setup.log")
     return output
 
