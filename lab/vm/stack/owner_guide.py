@@ -160,7 +160,9 @@ def no_bmc(run: Run) -> None:
     """A pair that only watchdogs and a NAS fence survives a power loss of each server."""
     lab = run.lab
     boot_site(lab)
-    write_answers(lab, f"fencing: watchdog\\nnas: {NAS}:{EXPORT}\\n")
+    lab.alice.must(f"umask 077; echo {layout.BMC_PASSWORD} >password")
+    mail = f"mail-to: {OWNER}\\nsmtp-server: {MAIL_SERVER}\\nsmtp-user: {OWNER}\\nsmtp-password-file: password\\n"
+    write_answers(lab, f"fencing: watchdog\\nnas: {NAS}:{EXPORT}\\nbackup-password-file: password\\n{mail}")
     status, output = lab.alice.run("hactl init --vms --answers answers.yaml 2>&1", TIMEOUT)
     if status == 0 or "[softdog-only-fence]" not in output:
         raise LabError(f"softdog was not refused as the only fence: {output}")

@@ -122,10 +122,9 @@ final class VmProtection {
     Optional<NfsShare> nas = nas("A NAS can store nightly backups of the VMs.");
     Optional<String> password = questions.written("backup-password-file");
     if (nas.isEmpty()
-        || !questions.yes(
-            "backups",
-            "Store nightly backups on " + nas.get() + "?",
-            password.isPresent() || !questions.prepared())) {
+        || !(questions.prepared()
+            ? password.isPresent()
+            : questions.yes("backups", "Store nightly backups on " + nas.get() + "?", true))) {
       return;
     }
     List<String> words =
