@@ -143,6 +143,8 @@ public final class HostPreparation {
       }
       List<String> create = LvmDriver.createGroup(name, disk, LvmRow.VOLUME_TAG + "setup");
       var _ = source.output(create.getFirst(), create.stream().skip(1).toArray(String[]::new));
+      // LVM does not flush the disk's write cache, and the fence test cuts the power soon.
+      var _ = source.output("sync", disk);
       return name;
     } catch (ToolFailure e) {
       throw new PreparationFailure(
