@@ -141,10 +141,20 @@ def create_vm(lab: StockLab) -> None:
     lab.wait(f"{VM} writes", lambda: writes(VM), PATIENCE)
 
 
+def await_redundancy(lab: StockLab) -> None:
+    """The cluster clears the mark of an outdated replica a moment after DRBD has finished."""
+
+    def is_redundant() -> bool:
+        status = lab.ask(lab.alice, "status")[1] if is_healthy(lab, VM) else ""
+        return "2 of 2 votes" in status and "outdated" not in status
+
+    lab.wait(f"{VM} can fail over", is_redundant, PATIENCE, pause=2)
+
+
 def lose_power(run: Run) -> None:
     """The VM's host loses its power, and nothing can read its power state."""
     lab = run.lab
-    lab.wait(f"the volume of {VM} is in sync", lambda: is_healthy(lab, VM), PATIENCE, pause=2)
+    await_redundancy(lab)
     victim = records.latest(VM).node
     wire_bridges.set_bmc(victim, reachable=False)
     run.act(f"{victim} loses its power")
@@ -152,7 +162,7 @@ def lose_power(run: Run) -> None:
     lab.wait(f"{VM} fails over", lambda: writes(VM, layout.other(victim)), PATIENCE)
     run.say(f"{VM} writes on {layout.other(victim)}")
     is_up_again(run, victim)
-    lab.wait(f"the volume of {VM} is in sync", lambda: is_healthy(lab, VM), PATIENCE, pause=2)
+    await_redundancy(lab)
     check_records(run)
 
 
