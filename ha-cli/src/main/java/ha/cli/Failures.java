@@ -99,12 +99,6 @@ record Failures(Context context) {
     }
     String word = unmatched.getUnmatched().getFirst();
     return switch (unmatched.getCommandLine().getCommandSpec().qualifiedName() + " " + word) {
-      case "hactl vm start",
-          "hactl vm stop",
-          "hactl vm restart",
-          "hactl vm move",
-          "hactl vm migrate" ->
-          "perhaps hactl " + word;
       case "hactl snapshot", "hactl vm backup restore" -> "perhaps hactl vm " + word;
       case "hactl vm backup create" -> "perhaps hactl vm backup run";
       default -> similar(word, unmatched);

@@ -6,6 +6,7 @@ import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
+import ha.api.Order;
 import ha.api.PlanSummary;
 import ha.api.ResourceStatus;
 import ha.api.job.JobMessages.JobAnswer;
@@ -155,8 +156,20 @@ class VmCommandsTest extends CommandTest {
   }
 
   @Test
-  void suggestsTheCommandsThatApplyToAnyResource() throws IOException {
-    assertThat(vm("migrate vm1").err()).contains("perhaps hactl migrate");
+  void thePowerCommandsAreThoseOfAnyResource() {
+    for (String line :
+        List.of(
+            "start vm1", "stop vm1 --force", "restart vm1", "migrate vm1 --to alice", "move vm1")) {
+      int before = orders().size();
+      Run general = run().hactl((line + " --yes --no-wait").split(" ", -1));
+      List<Order> expected = orders().subList(before, orders().size());
+      Run run = run().hactl(("vm " + line + " --yes --no-wait").split(" ", -1));
+
+      assertThat(List.of(run.code(), run.out())).isEqualTo(List.of(ExitCode.OK, general.out()));
+      assertThat(orders().subList(before + expected.size(), orders().size()))
+          .isNotEmpty()
+          .isEqualTo(expected);
+    }
   }
 
   @Test

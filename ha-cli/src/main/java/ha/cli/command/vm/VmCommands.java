@@ -9,6 +9,8 @@ import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.command.control.MigrateCommand;
+import ha.cli.command.control.ResourceCommands;
 import ha.cli.command.support.CommandGroup;
 import ha.cli.command.vm.VmView.VmSummary;
 import ha.cli.command.volume.JobOptions;
@@ -38,6 +40,10 @@ public record VmCommands(Context context) {
         new ImportVmCommand(context),
         new ListVmsCommand(),
         new ShowVmCommand(),
+        new ResourceCommands(context).new Start(),
+        new ResourceCommands(context).new Stop(),
+        new ResourceCommands(context).new Restart(),
+        new MigrateCommand(context).spec().aliases("move"),
         new VmConsoleCommand(context),
         new SetVmCommand(context),
         new VmDeviceCommands(context).disks(),
