@@ -114,6 +114,31 @@ class BackupTest extends CommandTest {
   }
 
   @Test
+  void theNameOfAVmGetsAWarning() {
+    var vm =
+        new ResourceStatus.VmStatus(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
+    ClusterStatus s = Samples.healthy();
+    List<ResourceStatus> web = List.of(Samples.webOnBob(Optional.of(vm)));
+    clusterIs(Samples.cluster(s.quorum(), s.leader(), s.nodes(), web, List.of(), List.of()));
+    assertThat(backup().err()).isEmpty();
+
+    file = root.resolve("web");
+    Run run = backup();
+
+    assertThat(run.code()).isEqualTo(ExitCode.OK);
+    assertThat(file).exists();
+    assertThat(run.err()).contains("the VM web was not backed up", "hactl vm backup run web");
+  }
+
+  @Test
   void restoresLostFilesWithTheLatestConfiguration() throws IOException {
     Run written = backup();
     assertThat(written.code()).as(written.err()).isEqualTo(ExitCode.OK);

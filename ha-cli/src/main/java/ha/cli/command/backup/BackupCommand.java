@@ -1,6 +1,7 @@
 package ha.cli.command.backup;
 
 import ha.api.ApiError.Kind;
+import ha.api.ClusterStatus;
 import ha.api.Endpoint;
 import ha.api.LastBackup;
 import ha.api.Refusal;
@@ -55,7 +56,8 @@ public final class BackupCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Session session = new Session(context);
-    var _ = session.status(); // Reports a missing daemon or permission before any file is read.
+    // Reports a missing daemon or permission before any file is read.
+    ClusterStatus status = session.status();
     List<String> files;
     try {
       NodeConfig node = NodeConfigReader.read(config, finding -> {});
@@ -89,7 +91,21 @@ public final class BackupCommand implements Callable<Integer> {
                     Line.WARNING,
                     "the backup contains the cluster key and passwords; store it where only you can"
                         + " read it"));
+    warnAboutVm(status);
     return ExitCode.OK;
+  }
+
+  /** Other commands take the name of a VM at the place of the file. */
+  private void warnAboutVm(ClusterStatus status) {
+    String name = String.valueOf(file.getFileName()).replaceFirst("\\.zip$", "");
+    if (status.vms().stream().anyMatch(vm -> vm.id().value().equals(name))) {
+      context
+          .err()
+          .printf(
+              "warning: the VM %s was not backed up, only this node's files; to back up the VM,"
+                  + " run: hactl vm backup run %<s%n",
+              name);
+    }
   }
 
   /** The backup itself is complete, so a failure is only a warning. */
