@@ -1,9 +1,12 @@
 package ha.model.event;
 
 import ha.model.Durations;
+import ha.model.Phrases;
+import ha.model.ResourceId;
 import ha.model.message.Described;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** History events about the configuration and about overrides. */
@@ -40,15 +43,16 @@ public interface ClusterEvents {
     }
   }
 
-  record TokenCreated(String name, String role, Instant expires, String reason)
+  /** A token with {@code vms} can use only those, regardless of its role. */
+  record TokenCreated(
+      String name, String role, List<ResourceId> vms, Instant expires, String reason)
       implements Described {
     @Override
     public String text() {
       return "token "
           + name
-          + " was created with the "
-          + role
-          + " role"
+          + " was created "
+          + (vms.isEmpty() ? "with the " + role + " role" : "for " + Phrases.few(vms, 5, ", "))
           + EventText.because(reason);
     }
   }

@@ -18,7 +18,7 @@ public sealed interface ConsoleChange {
     public Optional<Described> event(String reason) {
       return Optional.of(
           new ClusterEvents.TokenCreated(
-              token.name(), Spelling.of(token.role()), token.expires(), reason));
+              token.name(), Spelling.of(token.role()), token.vms(), token.expires(), reason));
     }
   }
 
