@@ -1,5 +1,6 @@
 package ha.api.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.vm.HypervisorType;
@@ -62,8 +63,12 @@ public interface VmMessages {
       Optional<Long> bytes,
       boolean detached) {}
 
-  /** A network interface. Only those of a typed VM have a name and a bridge. */
-  record NetworkDetails(Optional<String> name, String mac, Optional<String> bridge) {}
+  /** A network interface. Only those of a typed VM have a name, a bridge and a VLAN. */
+  record NetworkDetails(
+      Optional<String> name,
+      String mac,
+      Optional<String> bridge,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> vlan) {}
 
   /**
    * A key that {@link VolumeRequest.ChangeVm} can set.

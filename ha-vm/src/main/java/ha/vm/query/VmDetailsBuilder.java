@@ -12,6 +12,7 @@ import ha.host.domain.RunningVm;
 import ha.model.definition.Definitions;
 import ha.model.key.Key;
 import ha.model.key.Kind;
+import ha.model.vm.VlanNetwork;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmRecord;
@@ -82,14 +83,22 @@ record VmDetailsBuilder(
 
   private static List<NetworkDetails> networks(VmRecord record) {
     return record.attached(DeviceType.NETWORK).stream()
-        .map(nic ->
-            new NetworkDetails(Optional.of(nic.name()), nic.address(), Optional.of(nic.source())))
+        .map(nic -> {
+          Optional<VlanNetwork> vlan = record.spec().vlan(nic.name());
+          // The source of a tagged interface is the VLAN's own bridge, which no setting names.
+          String bridge = vlan.isPresent() ? record.spec().bridge(nic.name()) : nic.source();
+          return new NetworkDetails(
+              Optional.of(nic.name()),
+              nic.address(),
+              Optional.of(bridge),
+              vlan.map(VlanNetwork::tag));
+        })
         .toList();
   }
 
   private static List<NetworkDetails> unnamedNetworks(Optional<VmDefinition> definition) {
     return definition.map(VmDefinition::macAddresses).orElse(List.of()).stream()
-        .map(mac -> new NetworkDetails(Optional.empty(), mac, Optional.empty()))
+        .map(mac -> new NetworkDetails(Optional.empty(), mac, Optional.empty(), Optional.empty()))
         .toList();
   }
 

@@ -37,7 +37,7 @@ final class VmDetailsBuilderTest {
         web:
           memory: MEMORY
           disks: {root: {size: 40G}}
-          networks: {lan: {bridge: br0}}
+          networks: {lan: {bridge: br0, vlan: 20}}
           raw: <description>canary</description>
       """;
   private static final ManagedVolume VOLUME =
@@ -100,6 +100,7 @@ final class VmDetailsBuilderTest {
                 Optional.of(40L << 30),
                 false));
     assertThat(details.networks().getFirst().bridge()).contains("br0");
+    assertThat(details.networks().getFirst().vlan()).contains(20);
     assertThat(details.pending()).singleElement().asString().startsWith("memory: 2G");
     assertThat(details.settings())
         .filteredOn(setting -> setting.key().equals("discard"))
