@@ -96,7 +96,7 @@ public final class ClusterVerdict {
         JudgedVm.all(view, status).stream().map(vm -> verdict(vm, alerts)).toList();
     return status.withVerdict(
         forecast.readinessIn(view).map(predicted -> headline(predicted, vms)),
-        new ClusterProtection(vms, advice()));
+        new ClusterProtection(vms, advice(view.definitions().get(), alerts)));
   }
 
   private VmVerdict verdict(JudgedVm vm, VerdictAnswer alerts) {
@@ -145,7 +145,7 @@ public final class ClusterVerdict {
     return answer.build();
   }
 
-  private List<VerdictReason> advice() {
+  private List<VerdictReason> advice(Definitions definitions, VerdictAnswer alerts) {
     List<VerdictReason> advice = new ArrayList<>();
     for (NodeStatus node : status.nodes()) {
       for (NodeStatus.FenceDeviceStatus device : node.fenceDevices()) {
@@ -159,8 +159,13 @@ public final class ClusterVerdict {
         }
       }
     }
-    view.definitions().flatMap(this::powerAdvice).ifPresent(advice::add);
-    view.definitions().flatMap(this::rehearsalAdvice).ifPresent(advice::add);
+    if (definitions.resources().isEmpty() && definitions.vms().isEmpty()) {
+      boolean sharesPower =
+          definitions.servers().stream().anyMatch(node -> sharesPower(definitions, node));
+      return NextSteps.of(definitions, advice, sharesPower, alerts);
+    }
+    powerAdvice(definitions).ifPresent(advice::add);
+    rehearsalAdvice(definitions).ifPresent(advice::add);
     return advice;
   }
 

@@ -18,6 +18,10 @@ import java.util.Optional;
 
 /** Answers whether a VM has a current backup that can be restored. */
 record RestoreAnswer(JudgedVm vm) {
+  static final VerdictReason NO_REPOSITORY =
+      VerdictCode.VM_NOT_BACKED_UP.reason(
+          "no backup repository is set up", Fix.hactl("vm", "backup", "setup", "REPOSITORY"));
+
   VerdictAnswer answer() {
     AnswerBuilder answer = new AnswerBuilder(VerdictQuestion.RESTORE, vm.view().at());
     List<BackupHealth> backups =
@@ -32,9 +36,7 @@ record RestoreAnswer(JudgedVm vm) {
                     Fix.advice(
                         "stop it for each backup, or restore it to OCFS2 or to its own volume"))));
     if (vm.definitions().backup().isEmpty()) {
-      answer.fault(
-          VerdictCode.VM_NOT_BACKED_UP.reason(
-              "no backup repository is set up", Fix.hactl("vm", "backup", "setup", "REPOSITORY")));
+      answer.fault(NO_REPOSITORY);
     } else {
       uncovered(backups).forEach(answer::fault);
       if (!backups.isEmpty()) {
