@@ -9,6 +9,7 @@ import static ha.model.definition.AccessRole.VIEWER;
 
 import ha.api.job.ImageList;
 import ha.api.job.JobMessages;
+import ha.api.job.OvaMessages;
 import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
 import java.util.Optional;
@@ -60,6 +61,46 @@ public enum ConsoleRoute {
       BYTES,
       json(JobMessages.JobAnswer.class),
       "upload a file, and start the job that adds it to the image library"),
+  OPEN_OVA(
+      "POST",
+      "/v1/ova",
+      ADMIN,
+      Queries.All.class,
+      json(OvaMessages.OpenOva.class),
+      json(OvaMessages.OvaState.class),
+      "start the import of an OVA file"),
+  UPLOAD_OVA(
+      "POST",
+      "/v1/ova/upload",
+      ADMIN,
+      OvaMessages.OfOva.class,
+      BYTES,
+      json(OvaMessages.OvaState.class),
+      "upload the file of an import"),
+  OVA_STATE(
+      "GET",
+      "/v1/ova",
+      ADMIN,
+      OvaMessages.OfOva.class,
+      NOTHING,
+      json(OvaMessages.OvaState.class),
+      "the VM in the file of an import, after the file has been checked"),
+  PLAN_OVA(
+      "POST",
+      "/v1/ova/plan",
+      ADMIN,
+      Queries.All.class,
+      json(OvaMessages.PlanOva.class),
+      json(OvaMessages.PlannedOva.class),
+      "the request that creates the VM of an import"),
+  CLOSE_OVA(
+      "DELETE",
+      "/v1/ova",
+      ADMIN,
+      OvaMessages.OfOva.class,
+      NOTHING,
+      json(OvaMessages.OvaState.class),
+      "cancel an import, and delete its uploaded file"),
   SCREEN(
       "POST",
       "/v1/vms/screen",

@@ -258,6 +258,13 @@ final class OvaVmTest {
   }
 
   @Test
+  void aDescriptorCannotFillTheHeap() throws Exception {
+    describe(sample("vmware").replace("<ProductSection/>", "<a/>".repeat(1_000_000)));
+
+    assertRefused(pack(), "too many elements");
+  }
+
+  @Test
   void anImageDoesNotNeedAValidCapacity() throws Exception {
     describe(sample("vmware").replace("ovf:capacity=\"40\"", "ovf:capacity=\"${size}\""));
 

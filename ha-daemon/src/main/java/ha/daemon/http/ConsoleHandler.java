@@ -89,6 +89,7 @@ final class ConsoleHandler extends Handler.Abstract {
   private final Executor threads;
   private final ApiHttpHandler api;
   private final ImageUploads uploads;
+  private final OvaImports imports;
   private final Pages pages = new Pages();
   private final Semaphore places = new Semaphore(MAX_CONCURRENT_REQUESTS);
 
@@ -112,6 +113,7 @@ final class ConsoleHandler extends Handler.Abstract {
     this.api =
         new ApiHttpHandler(backend::ask, backend::role, ApiHttpHandler.Timeouts.CONSOLE, threads);
     this.uploads = new ImageUploads(backend.node(), backend::ask, api, ImageFiles.LOCAL);
+    this.imports = new OvaImports(backend, api, ImageFiles.LOCAL);
     this.cookie = "__Host-ha-" + backend.node();
   }
 
@@ -195,6 +197,8 @@ final class ConsoleHandler extends Handler.Abstract {
       case EVENTS -> stream(browser, session, response, callback);
       case UPLOAD_IMAGE ->
           uploads.take(request, () -> caller(browser, session), response, callback);
+      case OPEN_OVA, UPLOAD_OVA, OVA_STATE, PLAN_OVA, CLOSE_OVA ->
+          imports.take(route, request, caller(browser, session), response, callback);
       case SERIAL, SCREEN ->
           sendFailure(
               serialCaller(browser, session)

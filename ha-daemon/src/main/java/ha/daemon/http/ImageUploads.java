@@ -153,7 +153,7 @@ final class ImageUploads {
   }
 
   /** Jetty fails a body that differs from its announced length, or is idle for too long. */
-  private static void copy(Request request, ImageFiles.IncomingFile file) throws IOException {
+  static void copy(Request request, ImageFiles.IncomingFile file) throws IOException {
     while (true) {
       Content.Chunk chunk = request.read();
       if (chunk == null) {

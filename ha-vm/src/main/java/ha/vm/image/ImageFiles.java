@@ -87,15 +87,19 @@ public record ImageFiles(Path directory, long reservedBytes) {
 
   /** Starts an empty file, which will have this size. */
   public IncomingFile create(String fileId, long bytes) throws IOException {
+    makeDirectory();
+    PrivateFiles.makeDirectory(incomingDirectory());
+    discard(fileId);
+    requireSpace(bytes);
+    return new IncomingFile(fileId, bytes);
+  }
+
+  void makeDirectory() throws IOException {
     if (Files.notExists(directory)) {
       Files.createDirectories(directory);
       // QEMU runs as another user. libvirt gives it an ISO, but not the directory.
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
     }
-    PrivateFiles.makeDirectory(incomingDirectory());
-    discard(fileId);
-    requireSpace(bytes);
-    return new IncomingFile(fileId, bytes);
   }
 
   /** A file that is being written. Closing it before {@link #complete} deletes it. */

@@ -42,6 +42,7 @@ public final class ImageWatch {
 
   private final NodeName self;
   private final ImageFiles files;
+  private final ImportDirectories imports;
   private final Function<VolumeRequest, Optional<ApiError>> start;
 
   // Used by one check at a time.
@@ -51,6 +52,7 @@ public final class ImageWatch {
       NodeName self, ImageFiles files, Function<VolumeRequest, Optional<ApiError>> start) {
     this.self = self;
     this.files = files;
+    this.imports = new ImportDirectories(files);
     this.start = start;
   }
 
@@ -74,7 +76,10 @@ public final class ImageWatch {
       List<LibraryImage> images = after.record().images();
       if (after.recent()) {
         task.repeatEvery(images.isEmpty() ? WITHOUT_IMAGES : INTERVAL);
-        if (!images.equals(before.record().images())) {
+        if (!images.equals(before.record().images())
+            || !imports
+                .readers(after.record().jobs())
+                .equals(imports.readers(before.record().jobs()))) {
           task.runSoon();
         }
       }
@@ -93,6 +98,7 @@ public final class ImageWatch {
             .map(ImageDetail::fileId)
             .collect(Collectors.toSet());
     files.discardAbandoned(active, Instant.now());
+    imports.deleteUnused(record.jobs(), Instant.now());
     attempts.keySet().retainAll(record.images());
     if (!active.isEmpty()) {
       return; // One copy at a time, because the replication link also carries the VMs' writes.

@@ -1,6 +1,12 @@
 package ha.cli.command.vm;
 
+import ha.api.Endpoints;
+import ha.api.Refusal;
 import ha.api.VolumeError;
+import ha.api.job.OvaMessages.OvaInterface;
+import ha.api.job.OvaMessages.OvaOptions;
+import ha.api.job.OvaMessages.OvaSummary;
+import ha.api.job.OvaMessages.PlannedOva;
 import ha.api.job.VolumeRequest;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -10,37 +16,27 @@ import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
-import ha.model.Phrases;
 import ha.model.ResourceId;
-import ha.model.Sizes;
-import ha.model.job.Job;
-import ha.model.job.JobPlan;
-import ha.model.job.VmTarget;
 import ha.model.message.Fix;
 import ha.model.vm.DiskImage;
-import ha.model.vm.HypervisorType;
-import ha.model.vm.VmSizes;
 import ha.model.vm.VmSpec;
 import ha.setup.preflight.VmReadiness;
-import ha.vm.InlineVms;
 import ha.vm.InvalidVmException;
 import ha.vm.OvaArchive;
+import ha.vm.OvaFiles;
+import ha.vm.OvaImport;
 import ha.vm.OvaVm;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -119,34 +115,44 @@ final class ImportVmCommand implements Callable<Integer> {
           file + " is not a file", "run the command on the node that has the OVA file");
     }
     Session session = new Session(context);
-    OvaFiles files = new OvaFiles(file, session.here());
+    OvaFiles files =
+        new OvaFiles(file, session.here(), file.toAbsolutePath().normalize().resolveSibling(""));
     try {
       return run(files);
     } finally {
-      files
-          .deleteUnused(session)
-          .forEach(left ->
-              report(
-                  page -> page.add(Line.WARNING, "Delete " + left + " when the job has ended.")));
+      files.unpacked().forEach(unpacked -> deleteUnused(unpacked, session));
+    }
+  }
+
+  private void deleteUnused(Path unpacked, Session session) {
+    boolean inUse =
+        session
+            .attempt(Endpoints.JOBS)
+            .done()
+            .map(all -> OvaFiles.isInUse(unpacked, all.jobs()))
+            .orElse(true);
+    if (inUse || !unpacked.toFile().delete()) {
+      report(page -> page.add(Line.WARNING, "Delete " + unpacked + " when the job has ended."));
     }
   }
 
   private int run(OvaFiles files) throws InterruptedException {
     JobStarter starter = new JobStarter(context, options);
-    VolumeRequest.CreateVm request;
+    PlannedOva planned;
     try (FileChannel channel = FileChannel.open(file)) {
       OvaArchive archive = OvaArchive.open(channel);
       OvaVm vm = OvaVm.in(archive);
       files.unpack(archive, vm, text -> report(page -> page.add(text)));
       // A refusal should not have to wait for the checksums.
-      request = checkedRequest(vm, files, starter);
-      report(page -> describe(page, vm));
+      planned = checkedPlan(new OvaImport(vm, files, VmReadiness.isXenHost()), starter);
       boolean verified = archive.verify();
       report(page ->
           page.add(
               verified
                   ? "The checksums of the manifest are correct."
                   : "The file has no checksums to verify."));
+    } catch (Refusal e) {
+      throw new CommandFailure(e.error());
     } catch (InvalidVmException e) {
       throw new CommandFailure(
           VolumeError.OVA_INVALID,
@@ -158,7 +164,7 @@ final class ImportVmCommand implements Callable<Integer> {
           file + " cannot be read: " + e,
           Fix.advice("check the file's permissions and its disk, and repeat the command"));
     }
-    return starter.run(request);
+    return starter.run(planned.request());
   }
 
   /** VMware ESXi exports a descriptor and its disks as separate files. */
@@ -195,126 +201,48 @@ final class ImportVmCommand implements Callable<Integer> {
     }
   }
 
-  private void describe(Page page, OvaVm vm) {
-    page.add(
-        "%s describes '%s' with %s, %s of memory, %s, %s and %s."
-            .formatted(
-                file,
-                vm.name(),
-                Phrases.counted(vm.cpus(), "CPU"),
-                Sizes.rounded(vm.memoryBytes()),
-                vm.uefi() ? (vm.secureBoot() ? "UEFI with Secure Boot" : "UEFI") : "BIOS",
-                Phrases.counted(vm.disks().size(), "disk"),
-                Phrases.counted(vm.networks().size(), "network interface")));
-    if (vm.networks().isEmpty()) {
-      page.add(Line.WARNING, "The VM gets a network interface, although the file has none.");
-    } else if (!newMacs && vm.networks().stream().anyMatch(network -> network.mac().isEmpty())) {
-      page.add(Line.WARNING, "An interface has no MAC address in the file, so it gets a new one.");
+  private PlannedOva checkedPlan(OvaImport ova, JobStarter starter) throws Refusal {
+    OvaSummary vm = ova.summary();
+    OvaOptions chosen = chosen(ova.vm(), vm);
+    VolumeRequest probe = ova.probe(chosen);
+    PlannedOva planned = ova.plan(chosen, starter.send(probe, true));
+    if (!planned.request().equals(probe)) {
+      starter.send(planned.request(), true);
     }
-    if (vm.lacksDrivers()) {
-      page.add(
-          Line.WARNING,
-          "This Windows has no drivers for SATA and e1000e. It boots only if you have installed"
-              + " those, or the virtio drivers, before the export.");
-    }
-    if (!vm.unused().isEmpty()) {
-      page.heading("Not used");
-      vm.unused().forEach(part -> page.add(Line.of("  - "), part));
-      page.gap();
-    }
-  }
-
-  /**
-   * Each disk gets its declared capacity or the size of its image, whichever is larger. Only the
-   * daemon can read the images, so their sizes come from a dry run.
-   */
-  private VolumeRequest.CreateVm checkedRequest(OvaVm vm, OvaFiles files, JobStarter starter) {
-    boolean xen =
-        hypervisor == null
-            ? VmReadiness.isXenHost()
-            : CreateVmCommand.hypervisor(hypervisor) == HypervisorType.XEN;
-    SortedMap<String, String> stated = vm.hardware(xen);
-    if (!vm.uefi()) {
-      // Without these keys, the daemon chooses the firmware from the disk.
-      stated.keySet().removeAll(Set.of(VmSpec.FIRMWARE, VmSpec.OS));
-    }
-    VolumeRequest.CreateVm imageSizes = request(vm, stated, files, _ -> Optional.empty());
-    Optional<JobPlan> plan = starter.send(imageSizes, true).job().map(Job::plan);
-    boolean uefi =
-        plan.flatMap(JobPlan::target).flatMap(VmTarget::spec).filter(VmSpec::isUefi).isPresent();
-    if (uefi && !vm.uefi()) {
-      report(page -> page.add("The VM gets UEFI, although the descriptor does not ask for it."));
-    }
-    VolumeRequest.CreateVm request =
-        request(
-            vm,
-            (uefi ? vm.withUefi() : vm).hardware(xen),
-            files,
-            image -> plan.flatMap(planned -> largerCapacity(image, files, planned)));
-    if (!request.equals(imageSizes)) {
-      starter.send(request, true);
-    }
-    return request;
-  }
-
-  private static Optional<Long> largerCapacity(OvaVm.OvaImage image, OvaFiles files, JobPlan plan) {
-    return plan.steps().stream()
-        .filter(step -> step.image().equals(Optional.of(files.of(image))))
-        .findFirst()
-        .filter(copy -> plan.volume(copy).bytes() < image.capacityBytes())
-        .map(_ -> image.capacityBytes());
-  }
-
-  private VolumeRequest.CreateVm request(
-      OvaVm vm,
-      SortedMap<String, String> values,
-      OvaFiles files,
-      Function<OvaVm.OvaImage, Optional<Long>> diskBytes) {
-    for (int i = 1; i < vm.disks().size(); i++) {
-      String disk = "disks.disk" + number(i, vm.disks()) + ".";
-      switch (vm.disks().get(i)) {
-        case OvaVm.OvaEmptyDisk empty -> values.put(disk + "size", VmSizes.text(empty.bytes()));
-        case OvaVm.OvaImage image -> {
-          diskBytes.apply(image).ifPresent(bytes -> values.put(disk + "size", VmSizes.text(bytes)));
-          DiskImage source = files.of(image);
-          values.put(disk + "image", source.path());
-          source.member().ifPresent(member -> values.put(disk + "image-member", member));
-          values.put(disk + "format", image.format().text());
-          values.put(disk + "image-node", source.node().value());
-        }
+    report(page -> {
+      page.add(file + " describes " + vm.description() + ".");
+      planned.warnings().forEach(warning -> page.add(Line.WARNING, warning));
+      if (!vm.unused().isEmpty()) {
+        page.heading("Not used");
+        vm.unused().forEach(part -> page.add(Line.of("  - "), part));
+        page.gap();
       }
-    }
-    addNetworks(vm, values);
+    });
+    return planned;
+  }
+
+  private OvaOptions chosen(OvaVm original, OvaSummary vm) {
+    SortedMap<String, String> values = bridgeSettings(original, vm.interfaces());
     values.putAll(SetVmCommand.parse(settings));
-    OvaVm.OvaImage boot = (OvaVm.OvaImage) vm.disks().getFirst();
-    return new VolumeRequest.CreateVm(
-        name != null ? name : defaultName(vm),
-        Optional.ofNullable(values.remove(VmSpec.MEMORY))
-            .map(StorageOptions::bytes)
-            .orElse(vm.memoryBytes()),
-        vm.cpus(),
-        Optional.of(files.of(boot)),
-        Optional.empty(),
-        Optional.empty(),
-        diskBytes.apply(boot),
+    return new OvaOptions(
+        Optional.ofNullable(name)
+            .or(vm::name)
+            .orElseThrow(() ->
+                StorageOptions.usage(
+                    "'" + original.name() + "' cannot be used as the name of a VM",
+                    "add --name NAME")),
+        Optional.ofNullable(values.remove(VmSpec.MEMORY)).map(StorageOptions::bytes),
         fileSystem.addedTo(storage.target(pair)),
         Optional.ofNullable(hypervisor).map(CreateVmCommand::hypervisor),
-        bridge(vm.networks().isEmpty() ? "" : vm.networks().getFirst().name()),
-        Optional.empty(),
+        bridge(vm.interfaces().getFirst().network()),
+        newMacs,
         cloudInit.settings(false),
         !noSshSetup,
         !noStart,
         values);
   }
 
-  /** The leader adds the devices in the order of their names, so 02 must come before 10. */
-  private static String number(int index, List<?> devices) {
-    String digits = String.valueOf(index + 1);
-    return "0".repeat(String.valueOf(devices.size()).length() - digits.length()) + digits;
-  }
-
-  /** Separate networks are joined on one bridge only on request. */
-  private void addNetworks(OvaVm vm, Map<String, String> values) {
+  private SortedMap<String, String> bridgeSettings(OvaVm vm, List<OvaInterface> interfaces) {
     List<String> names = vm.networks().stream().map(OvaVm.OvaNetwork::name).distinct().toList();
     String advice =
         "add "
@@ -327,20 +255,18 @@ final class ImportVmCommand implements Callable<Integer> {
             names.isEmpty() ? "use --bridge BRIDGE" : advice);
       }
     }
-    for (int i = 0; i < vm.networks().size(); i++) {
-      OvaVm.OvaNetwork network = vm.networks().get(i);
-      String prefix =
-          "networks." + InlineVms.NETWORK + (i == 0 ? "" : number(i, vm.networks())) + ".";
-      if (vm.networks().size() > 1) {
+    SortedMap<String, String> values = new TreeMap<>();
+    if (interfaces.size() > 1) {
+      for (OvaInterface nic : interfaces) {
         values.put(
-            prefix + "bridge",
-            bridge(network.name())
+            "networks." + nic.name() + ".bridge",
+            bridge(nic.network())
                 .orElseThrow(() ->
                     StorageOptions.usage(
                         "the VM has several network interfaces, and each needs a bridge", advice)));
       }
-      network.mac().filter(_ -> !newMacs).ifPresent(mac -> values.put(prefix + "mac", mac));
     }
+    return values;
   }
 
   private Optional<String> bridge(String network) {
@@ -349,19 +275,5 @@ final class ImportVmCommand implements Callable<Integer> {
         .map(option -> option.substring(option.lastIndexOf('=') + 1))
         .findFirst()
         .or(() -> bridges.stream().filter(option -> !option.contains("=")).findFirst());
-  }
-
-  private static ResourceId defaultName(OvaVm vm) {
-    String plain =
-        Normalizer.normalize(vm.name(), Normalizer.Form.NFD)
-            .replaceAll("\\p{M}", "")
-            .toLowerCase(Locale.ROOT)
-            .replaceAll("[^a-z0-9]+", "-")
-            .replaceAll("^-|-$", "");
-    if (!plain.matches("[a-z].{0,34}")) {
-      throw StorageOptions.usage(
-          "'" + vm.name() + "' cannot be used as the name of a VM", "add --name NAME");
-    }
-    return new ResourceId(plain);
   }
 }

@@ -1,24 +1,20 @@
-package ha.cli.command.vm;
+package ha.vm;
 
-import ha.api.Endpoints;
-import ha.cli.Session;
 import ha.model.NodeName;
+import ha.model.job.Job;
 import ha.model.vm.DiskImage;
-import ha.vm.InvalidVmException;
-import ha.vm.OvaArchive;
-import ha.vm.OvaVm;
-import ha.vm.SparseFiles;
+import ha.model.vm.PlannedVm;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
@@ -26,24 +22,26 @@ import java.util.zip.ZipException;
  * The files from which the daemon reads an OVA's disks. QEMU cannot read gzip, so those are
  * unpacked.
  */
-final class OvaFiles {
+public final class OvaFiles {
   private final Path ova;
   private final NodeName node;
+  private final Path directory;
   private final Map<String, Path> unpacked = new TreeMap<>();
 
-  OvaFiles(Path ova, NodeName node) {
+  /** {@code directory} receives the unpacked disks. */
+  public OvaFiles(Path ova, NodeName node, Path directory) {
     this.ova = ova.toAbsolutePath().normalize();
     this.node = node;
+    this.directory = directory;
   }
 
-  void unpack(OvaArchive archive, OvaVm vm, Consumer<String> announce)
+  public void unpack(OvaArchive archive, OvaVm vm, Consumer<String> announce)
       throws IOException, InvalidVmException, InterruptedException {
     for (OvaVm.OvaDisk disk : vm.disks()) {
       if (disk instanceof OvaVm.OvaImage image
           && image.gzip()
           && !unpacked.containsKey(image.member())) {
-        Path file =
-            Files.createTempFile(ova.resolveSibling(""), "unpacked-", "." + image.format().text());
+        Path file = Files.createTempFile(directory, "unpacked-", "." + image.format().text());
         unpacked.put(image.member(), file);
         announce.accept("Unpacking " + image.member() + " to " + file);
         try (InputStream packed = Files.newInputStream(ova)) {
@@ -65,23 +63,19 @@ final class OvaFiles {
         Optional.of(image.member()).filter(_ -> !image.gzip()));
   }
 
-  /** Returns the files that remain, usually because a job still reads them. */
-  List<Path> deleteUnused(Session session) {
-    List<Path> remaining = new ArrayList<>(unpacked.values());
-    remaining.removeIf(file -> !isRead(file, session) && file.toFile().delete());
-    return remaining;
+  public List<Path> unpacked() {
+    return List.copyOf(unpacked.values());
   }
 
-  private static boolean isRead(Path file, Session session) {
-    return session
-        .attempt(Endpoints.JOBS)
-        .done()
-        .map(all ->
-            all.jobs().stream()
-                .filter(job -> job.state().isActive())
-                .flatMap(job -> job.plan().steps().stream())
-                .flatMap(step -> step.image().stream())
-                .anyMatch(image -> image.path().equals(file.toString())))
-        .orElse(true);
+  /** Whether an active job reads this file, or a file in this directory. */
+  public static boolean isInUse(Path path, List<Job> jobs) {
+    return jobs.stream().anyMatch(job -> job.state().isActive() && reads(job, path));
+  }
+
+  public static boolean reads(Job job, Path path) {
+    return Stream.concat(
+            job.plan().vm().flatMap(PlannedVm::image).stream(),
+            job.plan().steps().stream().flatMap(step -> step.image().stream()))
+        .anyMatch(image -> (image.path() + "/").startsWith(path + "/"));
   }
 }
