@@ -209,6 +209,7 @@ type HistoryEvent = {
   author: string;
   gravity?: "ROUTINE" | "CHANGE" | "TROUBLE";
   code?: string;
+  fields?: Record<string, string>;
 };
 
 type Cause = {
@@ -327,6 +328,8 @@ type SettingDetails = {
   meaning: string;
 };
 
+type NetworkDetails = { name: string | null; mac: string; bridge: string | null; vlan?: number };
+
 type VmDetails = {
   typed: boolean;
   applied: boolean;
@@ -334,13 +337,24 @@ type VmDetails = {
   memoryBytes: number | null;
   cpus: number | null;
   disks: DiskDetails[];
-  networks: { name: string | null; mac: string; bridge: string | null }[];
+  networks: NetworkDetails[];
   volumes: string[];
   settings: SettingDetails[];
   pending: string[];
 };
 
 type VmChoices = { servers: ServerChoices[]; fileSystems: string[] };
+
+type OvaSummary = {
+  name: string | null;
+  description: string;
+  memoryBytes: number;
+  cpus: number;
+  interfaces: { name: string; network: string; mac: string | null }[];
+  unused: string[];
+};
+type OvaState = { id: string; vm: OvaSummary | null; error: ApiError | null };
+type PlannedRequest = { request: object; warnings: string[] };
 
 type ServerChoices = {
   node: string;
@@ -444,8 +458,10 @@ type Answers = {
       pending: number;
       delivered: Instant | null;
       failure: string | null;
+      result?: string | null;
     }[];
   };
+  "node-alerts/test": Answers["node-alerts"];
   "node-facts": { facts: Record<string, string>; log: string[] };
   images: { images: LibraryImage[]; maxBytes: number };
   jobs: { jobs: Job[] };
@@ -456,6 +472,10 @@ type Answers = {
     changes?: { text: string }[];
     preview?: string;
   };
+  "images/upload": Answers["jobs/start"];
+  ova: OvaState;
+  "ova/upload": OvaState;
+  "ova/plan": PlannedRequest;
   "jobs/cancel": Job;
   "orders/preview": PlanSummary;
   orders: { cursor: string; text: string };

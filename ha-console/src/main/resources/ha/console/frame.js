@@ -14,6 +14,7 @@ import { Alone, heading } from "./parts/panel.js";
 import { Settings } from "./parts/settings.js";
 import { state } from "./parts/signs.js";
 import { Announcer, Truth } from "./parts/truth.js";
+import { ImportNotice } from "./parts/vm-import.js";
 
 const logo = () => el("img", { src: "icon.svg", alt: "", width: 28, height: 28 });
 
@@ -76,7 +77,14 @@ function Console({ status, stale }) {
         path !== "" && !stale && el("a.health", { href: address() }, state(clusterLook(status))),
         h(Settings, { tabs }),
       ),
-      h(Alone, {}, h(Truth, { status }), h(Announcer, { status }), h(UploadNotice, {})),
+      h(
+        Alone,
+        {},
+        h(Truth, { status }),
+        h(Announcer, { status }),
+        h(UploadNotice, {}),
+        h(ImportNotice, {}),
+      ),
     ),
     el(
       "main",

@@ -67,3 +67,41 @@ export const post = (path, body) => call("POST", path, body);
 
 /** @param {keyof Answers} path */
 export const remove = (path) => call("DELETE", path);
+
+/**
+ * Uses XMLHttpRequest, because fetch does not report the progress of an upload.
+ * @template {keyof Answers} P
+ * @param {P} path
+ * @param {Record<string, string>} query
+ * @param {File} file
+ * @param {(sent: number) => void} report
+ * @param {AbortSignal} signal
+ * @returns {Promise<Answers[P]>}
+ */
+export function upload(path, query, file, report, signal) {
+  return new Promise((resolve, reject) => {
+    signal.throwIfAborted();
+    const xhr = new XMLHttpRequest();
+    xhr.open("POST", `/v1/${path}?${new URLSearchParams(query)}`);
+    Object.entries({ ...HEADERS, "Content-Type": "application/octet-stream" }).forEach(
+      ([name, value]) => xhr.setRequestHeader(name, value),
+    );
+    xhr.responseType = "json";
+    xhr.upload.onprogress = ({ loaded }) => report(loaded);
+    xhr.onload = () =>
+      xhr.status === 200
+        ? resolve(xhr.response)
+        : reject(new Refusal(xhr.status, xhr.response ?? {}));
+    xhr.onabort = () => reject(new Error("the upload was canceled"));
+    xhr.onerror = () =>
+      reject(
+        new Refusal(0, {
+          message: "the upload was interrupted",
+          remedy: "The server deletes an incomplete file. Upload the file again.",
+        }),
+      );
+    signal.onabort = () => xhr.abort();
+    report(0);
+    xhr.send(file);
+  });
+}

@@ -23,6 +23,7 @@ export function clusterLook(status) {
       "doubtful",
       `Running without ${away.length > 2 ? counted(away.length, "node") : away.join(" and ")}`,
     );
+  if (status.settled && nextSteps(status).length) return look("next", "Setup is not finished");
   return status.settled ? look("ok", "Healthy") : look("busy", "Working");
 }
 
@@ -125,13 +126,27 @@ export const allResources = (status) => status.resources.flatMap(withParts);
 /** @param {ClusterStatus} status */
 export const allVms = (status) => allResources(status).filter((resource) => resource.vm);
 
-/** A VM and its own volume are one outage. An older leader reports none. @param {ClusterStatus} status */
+/** For a cluster without resources, the leader's advice is the rest of the setup. @param {ClusterStatus} status */
+export const nextSteps = ({ protection }) =>
+  protection?.advice.some(({ code }) => code === "cluster-empty") ? protection.advice : [];
+
+/** The names of the volumes that belong to these VMs. @param {ClusterStatus} status @param {ResourceStatus[]} vms */
+export function ownVolumes(status, vms) {
+  const own = vms.flatMap(({ vm }) => vm?.ownResources ?? []);
+  return status.resources.filter(({ id }) => own.includes(id)).map(nameOf);
+}
+
+/**
+ * A VM and its own volume are one outage, and nobody needs the volume of a stopped VM. An older
+ * leader reports none.
+ * @param {ClusterStatus} status
+ */
 export function downServices(status) {
   const { down = [] } = status;
-  const own = allVms(status)
-    .filter(({ id }) => down.some(({ service }) => service === id))
-    .flatMap(({ vm }) => vm?.ownResources ?? []);
-  const volumes = status.resources.filter(({ id }) => own.includes(id)).map(nameOf);
+  const vms = allVms(status).filter(
+    ({ id, targetRole }) => targetRole === "STOPPED" || down.some(({ service }) => service === id),
+  );
+  const volumes = ownVolumes(status, vms);
   return down.filter(({ service }) => !volumes.includes(service));
 }
 

@@ -52,6 +52,8 @@ function format(options) {
 }
 
 export const clock = format({ timeStyle: "medium" });
+export const minute = format({ timeStyle: "short" });
+export const shortDay = format({ day: "numeric", month: "short" });
 export const day = format({ weekday: "long", day: "numeric", month: "long" });
 export const moment = format({ dateStyle: "medium", timeStyle: "medium" });
 

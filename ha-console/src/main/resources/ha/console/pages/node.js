@@ -8,6 +8,7 @@ import { may } from "../base/live.js";
 import { allVms, nodeLook } from "../base/looks.js";
 import { age, ago } from "../base/time.js";
 import { AlertRecipients } from "../parts/alert-recipients.js";
+import { alertTestButton } from "../parts/alert-test.js";
 import { LoadHistory } from "../parts/charts.js";
 import { Lately } from "../parts/events.js";
 import { Explanation } from "../parts/explanation.js";
@@ -71,7 +72,7 @@ export function NodePage({ status, name }) {
         holds && panel("Fencing", FenceChecks, { name }, offer(fenceTest(name))),
         panel("Host", Host, { node, status }),
         member && may("OPERATOR") && panel("Load and log", NodeLoad, { name }),
-        member && panel("Alert recipients", AlertRecipients, { name }),
+        member && panel("Alert recipients", AlertRecipients, { name }, alertTestButton()),
         panel("Recent events", Lately, { node: name }),
       ),
     ),

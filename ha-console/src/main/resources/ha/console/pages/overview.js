@@ -10,6 +10,7 @@ import {
   clusterLook,
   downServices,
   nameOf,
+  nextSteps,
   nodesOf,
   notableOverrides,
   resourceLook,
@@ -18,8 +19,10 @@ import {
 import { lastVisit } from "../base/preferences.js";
 import { address } from "../base/route.js";
 import { ago, HOUR_MS, now } from "../base/time.js";
-import { eventList, isByPerson, isInternal, isTrouble } from "../parts/events.js";
+import { eventList, isByPerson, isFailure, isInternal, volumeOutages } from "../parts/events.js";
+import { JobDialog } from "../parts/job-dialog.js";
 import { NodeMap } from "../parts/map.js";
+import { NextSteps } from "../parts/next-steps.js";
 import { DownServices } from "../parts/outages.js";
 import { OverrideList } from "../parts/overrides.js";
 import { Alone, answered, choice, nothing, panel, search } from "../parts/panel.js";
@@ -34,8 +37,22 @@ import { useWhatIf, verdict } from "../parts/what-if.js";
 const FAILOVER = { READY: "ok", UNKNOWN: "off", AT_RISK: "doubtful" };
 
 /** @param {{ status: ClusterStatus }} props */
-export const Overview = ({ status }) =>
-  h(allVms(status).length ? VmOverview : ResourceOverview, { status });
+export function Overview({ status }) {
+  const page = nextSteps(status).length
+    ? SetupOverview
+    : allVms(status).length
+      ? VmOverview
+      : ResourceOverview;
+  return [h(page, { status }), h(JobDialog, {})];
+}
+
+/** @param {{ status: ClusterStatus }} props */
+const SetupOverview = ({ status }) => [
+  h(Alone, {}, h(Verdict, { status })),
+  panel("Next steps", NextSteps, { steps: nextSteps(status) }),
+  panel("Servers", Servers, { status, usage: useUsage() }),
+  el("div.cards", sidePanels(status.overrides).slice(status.overrides.length ? 0 : 1)),
+];
 
 /** @param {ClusterStatus["overrides"]} overrides */
 const sidePanels = (overrides) => [
@@ -116,7 +133,9 @@ function Verdict({ status, children }) {
   const running = wanted.filter((r) =>
     r.instances.some((i) => ["STARTED", "UNPROMOTED", "PROMOTED"].includes(i.state)),
   );
-  const resources = `${running.length} of ${counted(wanted.length, "resource")} running`;
+  const resources = status.resources.length
+    ? `${running.length} of ${counted(wanted.length, "resource")} running`
+    : "no VMs or other resources yet";
   const counts = `${members} of ${counted(status.nodes.length, "node")} online · ${vms.length ? runningText(vms) : resources}`;
   return el(
     `div.verdict.is-${look.sign}`,
@@ -132,6 +151,7 @@ function Verdict({ status, children }) {
           status.revision ? counts : "No configuration yet. Run hactl apply FILE.",
         ),
         status.failover &&
+          status.resources.length > 0 &&
           el("p", signed(FAILOVER[status.failover.verdict], capital(status.failover.summary))),
       ),
     ),
@@ -199,6 +219,7 @@ function Placement({ status }) {
 
 function Recent() {
   const visit = lastVisit.use();
+  const isVolumeOutage = volumeOutages();
   const asked = useAnswer(
     () =>
       get("history", { since: new Date(visit ?? now() - 24 * HOUR_MS).toISOString(), limit: 1000 }),
@@ -206,11 +227,16 @@ function Recent() {
   );
   return answered(asked, ({ events }) => [
     el("p.faint", visit ? ["Since your last visit, ", ago(visit)] : "In the last 24 hours"),
-    events.some(isTrouble) &&
-      el("p", el("strong", signed("bad", counted(events.filter(isTrouble).length, "failure")))),
+    events.some(isFailure) &&
+      el("p", el("strong", signed("bad", counted(events.filter(isFailure).length, "failure")))),
     eventList(
       events
-        .filter((event) => !isInternal(event) && (event.gravity !== "ROUTINE" || isByPerson(event)))
+        .filter(
+          (event) =>
+            !isInternal(event) &&
+            !isVolumeOutage(event) &&
+            (event.gravity !== "ROUTINE" || isByPerson(event)),
+        )
         .slice(-6),
     ),
   ]);

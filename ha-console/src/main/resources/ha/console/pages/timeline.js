@@ -3,9 +3,10 @@
 import { useAnswer } from "../base/answer.js";
 import { get, Refusal } from "../base/api.js";
 import { counted, el, h, useState } from "../base/dom.js";
+import { allVms, ownVolumes } from "../base/looks.js";
 import { lastVisit } from "../base/preferences.js";
 import { clock, HOUR_MS, now } from "../base/time.js";
-import { eventList, isByPerson, isInternal, isTrouble } from "../parts/events.js";
+import { eventList, isByPerson, isInternal, isTrouble, volumeOutages } from "../parts/events.js";
 import { Lanes } from "../parts/lanes.js";
 import { OutageTable } from "../parts/outages.js";
 import { answered, choice, heading, nothing, panel, search } from "../parts/panel.js";
@@ -52,14 +53,21 @@ export function Timeline({ status }) {
   );
   const ranges = Object.keys(SINCE).filter((name) => SINCE[name]() !== undefined);
   const [from, to] = zoomed ?? [SINCE[range]() ?? 0, Infinity];
+  // The outage of a VM is listed, so that of its volume would only repeat it.
+  const detailed = kind === "with internal events";
+  const volumes = detailed ? [] : ownVolumes(status, allVms(status));
+  const isVolumeOutage = volumeOutages();
   const events = (asked.answer?.events ?? [])
+    .filter((e) => detailed || !isVolumeOutage(e))
     .filter((e) => Date.parse(e.at) >= from && Date.parse(e.at) <= to && KINDS[kind](e))
     .filter((e) =>
       `${e.text} ${e.author} ${e.code ?? ""}`.toLowerCase().includes(text.toLowerCase()),
     );
   const outages = (report.answer?.outages ?? []).filter(
     ({ outage }) =>
-      Date.parse(outage.began) <= to && (!outage.ended || Date.parse(outage.ended) >= from),
+      !volumes.includes(outage.service) &&
+      Date.parse(outage.began) <= to &&
+      (!outage.ended || Date.parse(outage.ended) >= from),
   );
   const nodes = status.nodes.map((node) => node.name);
   return [

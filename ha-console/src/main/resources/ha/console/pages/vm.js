@@ -23,6 +23,7 @@ import { answered, heading, panel } from "../parts/panel.js";
 import { VmProtection } from "../parts/protection.js";
 import { resourceFacts, ResourcePanels, resourceProblems } from "../parts/resource-panels.js";
 import { backupButton, VmBackups } from "../parts/vm-backups.js";
+import { CloneForm, RenameForm } from "../parts/vm-copy.js";
 import { addDiskButton, addNetworkButton, Disks, Networks } from "../parts/vm-devices.js";
 import { resizeButton } from "../parts/vm-resize.js";
 import { RemoveForm, SettingsForm } from "../parts/vm-settings.js";
@@ -76,6 +77,10 @@ export function VmPage({ status, resource }) {
       offer(resource.targetRole === "STOPPED" ? start(name) : stop(name)),
       offer(active && powerOff(name)),
       offer(maintenance(resource.managed, { resource: name })),
+      vm?.details.typed && [
+        jobButton("Clone", `Clone ${name}`, CloneForm, { vm }),
+        jobButton("Rename", `Rename ${name}`, RenameForm, { vm, stopped: !runs }),
+      ],
       vm && jobButton("Remove", `Remove ${name}`, RemoveForm, { vm }),
     ),
     resourceProblems(status, resource),

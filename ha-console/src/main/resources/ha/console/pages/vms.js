@@ -15,6 +15,7 @@ import { heading, panel } from "../parts/panel.js";
 import { useUsage } from "../parts/usage.js";
 import { RestoreAnyVm } from "../parts/vm-backups.js";
 import { CreateVm } from "../parts/vm-create.js";
+import { importButton } from "../parts/vm-import.js";
 import { VmList } from "../parts/vm-list.js";
 import { migrationOf } from "../parts/vm-summary.js";
 
@@ -36,6 +37,7 @@ export function Vms({ status }) {
       "Virtual machines",
       "The Xen and KVM guests that the cluster manages.",
       jobButton("Create", "Create a VM", CreateVm, {}),
+      importButton(),
     ),
     panel("VMs", VmList, {
       status,

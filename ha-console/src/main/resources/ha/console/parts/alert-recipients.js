@@ -26,6 +26,6 @@ const recipient = ({ name, channel, pending, delivered, failure }) => [
     channel,
     failure && el("div", signed("bad", failure)),
     pending > 0 && el("span.aside", `${counted(pending, "alert")} queued`),
-    delivered && el("span.aside", "last delivery from this node: ", ago(delivered)),
+    delivered && el("span.aside", "last sent from this node: ", ago(delivered)),
   ),
 ];

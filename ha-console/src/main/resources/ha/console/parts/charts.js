@@ -6,7 +6,7 @@ import { loadLibrary } from "../base/assets.js";
 import { counted, el, h, useEffect, useRef, useState } from "../base/dom.js";
 import { theme } from "../base/preferences.js";
 import { size } from "../base/sizes.js";
-import { duration, HOUR_MS, moment, now } from "../base/time.js";
+import { duration, HOUR_MS, minute, moment, now, shortDay } from "../base/time.js";
 import { answered, choice, nothing } from "./panel.js";
 import { signed } from "./signs.js";
 import { percent, rate } from "./usage.js";
@@ -41,6 +41,20 @@ const CHARTS = [
 const HOURS = { hour: 1, day: 24, week: 168 };
 const MARK_COLORS = { MIGRATION: "warning", FAILOVER: "bad", BACKUP: "faint" };
 const HEIGHT_PX = 150;
+
+const AXIS_FONT = "12px system-ui, sans-serif";
+
+/** Midnight shows the day. @param {number} time */
+const timeLabel = (time) => (minute(time) === "00:00" ? shortDay(time) : minute(time));
+
+/** The width of an axis on which no label is clipped. @param {string[]} labels */
+function labelWidth(labels) {
+  const canvas = /** @type {CanvasRenderingContext2D} */ (
+    document.createElement("canvas").getContext("2d")
+  );
+  canvas.font = AXIS_FONT;
+  return Math.max(60, ...labels.map((label) => Math.ceil(canvas.measureText(label).width))) + 12;
+}
 
 /** @param {{ vm?: string, node?: string }} props */
 export function LoadHistory({ vm, node }) {
@@ -143,11 +157,14 @@ function options({ lines, format, minimum }, { marks }, area, peak) {
     return getComputedStyle(area).borderTopColor;
   };
   const axis = {
+    font: AXIS_FONT,
     stroke: color("faint"),
     grid: { stroke: color("line"), width: 1 },
     ticks: { show: false },
   };
   const top = 2 ** Math.ceil(Math.log2(Math.max(minimum, peak)));
+  const splits = [0, top / 2, top];
+  const labels = splits.map(format);
   const drawMarks = (/** @type {import("uplot")} */ plot) => {
     const { ctx, bbox } = plot;
     ctx.save();
@@ -180,8 +197,8 @@ function options({ lines, format, minimum }, { marks }, area, peak) {
     scales: { y: { range: [0, top] } },
     series: [{ label: "at", value: (_, time) => (time == null ? "-" : moment(time)) }, ...series],
     axes: [
-      { ...axis, size: 38, space: 70 },
-      { ...axis, size: 72, splits: [0, top / 2, top], values: (_, ticks) => ticks.map(format) },
+      { ...axis, size: 38, space: 70, values: (_, ticks) => ticks.map(timeLabel) },
+      { ...axis, size: labelWidth(labels), splits, values: () => labels },
     ],
     hooks: { draw: [drawMarks] },
   };

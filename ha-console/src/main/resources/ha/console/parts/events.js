@@ -3,6 +3,8 @@
 import { useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
 import { el, spoken } from "../base/dom.js";
+import { status } from "../base/live.js";
+import { allVms, ownVolumes } from "../base/looks.js";
 import { address, resourceAddress } from "../base/route.js";
 import { clock, day } from "../base/time.js";
 import { codeTag } from "./offer.js";
@@ -14,6 +16,21 @@ export const isByPerson = ({ author }) => author !== "" && author !== "cluster";
 
 /** @param {HistoryEvent} event */
 export const isTrouble = ({ gravity }) => gravity === "TROUBLE";
+
+/** These outages follow from a failure that has its own event. */
+const CONSEQUENCES = ["NODE_LOST", "RECOVERY"];
+
+/** One lost server is one failure, regardless of its services. @param {HistoryEvent} event */
+export const isFailure = (event) =>
+  isTrouble(event) &&
+  !(event.code === "outage-began" && CONSEQUENCES.includes(event.fields?.cause ?? ""));
+
+/** A test for the events about an outage of a VM's own volume. */
+export function volumeOutages() {
+  const volumes = status.value ? ownVolumes(status.value, allVms(status.value)) : [];
+  return (/** @type {HistoryEvent} */ { code, resource }) =>
+    !!code?.startsWith("outage-") && volumes.includes(resource ?? "");
+}
 
 /** The cluster's own bookkeeping, which most readers can skip. @param {HistoryEvent} event */
 export const isInternal = ({ code }) => code === "term-began" || code === "override-completed";

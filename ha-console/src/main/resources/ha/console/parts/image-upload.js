@@ -1,7 +1,7 @@
 // Uploads a file to the image library, and follows the job that copies it to the other servers.
 
 import { askAgain, useOnce } from "../base/answer.js";
-import { get, post, Refusal } from "../base/api.js";
+import { get, post, Refusal, upload } from "../base/api.js";
 import { Cell } from "../base/cell.js";
 import { el, useEffect, useRef, useState } from "../base/dom.js";
 import { me } from "../base/live.js";
@@ -14,6 +14,9 @@ import { refused } from "./panel.js";
 import { signed } from "./signs.js";
 
 export const listImages = () => get("images").then(({ images }) => images);
+
+export const isOva = (/** @type {string} */ name) => /\.ov[af]$/i.test(name);
+export const OVA_ADVICE = "an OVA contains a whole VM; use Import on the VMs page";
 
 /** @typedef {{ text: string, fraction?: number, uploading?: boolean }} UploadProgress */
 
@@ -56,11 +59,12 @@ export function ImageUpload({ onAdded }) {
   }, []);
   const onChange = () => {
     const chosen = chooser.current?.files?.[0];
-    setFile(chosen);
+    const ova = isOva(chosen?.name ?? "");
+    setFile(ova ? undefined : chosen);
     setName(
       chosen?.name.replace(/[^\w.-]+/g, "-").replace(/\.\w+$/, (end) => end.toLowerCase()) ?? "",
     );
-    outcome.set("");
+    outcome.set(ova ? new Error(OVA_ADVICE) : "");
   };
   const start = async () => {
     if (!file) return;
@@ -103,7 +107,7 @@ export function ImageUpload({ onAdded }) {
         button("Upload", start),
       ],
     progress && [
-      el("label.field", el("span", progress.text), el("progress", { value: progress.fraction })),
+      progressBar(progress),
       progress.uploading && button("Cancel the upload", () => control.abort()),
     ],
     el("div", { role: "status" }, resultText(result)),
@@ -119,59 +123,35 @@ export function ImageUpload({ onAdded }) {
  */
 async function add(file, image, report, signal) {
   report({ text: "Checking the servers" });
-  const upload = { bytes: file.size };
-  const request = { type: "AddImage", ...image, node: me().node, upload, setUpSsh: true };
-  await post("jobs/start", { request, dryRun: true, reason: "" });
-  signal.throwIfAborted();
-  const { job, warnings } = await send(file, image, report, signal);
+  const request = { type: "AddImage", ...image, node: me().node, setUpSsh: true };
+  await post("jobs/start", {
+    request: { ...request, upload: { bytes: file.size } },
+    dryRun: true,
+    reason: "",
+  });
+  const { name, sha256 } = image;
+  const { job, warnings } = await upload(
+    "images/upload",
+    sha256 ? { name, sha256 } : { name },
+    file,
+    (sent) => report(uploadProgress(file, sent)),
+    signal,
+  );
   askAgain();
   if (job) await follow(job.id, report, signal);
   return warnings;
 }
 
-/**
- * Uses XMLHttpRequest, because fetch does not report the progress of an upload.
- * @param {File} file
- * @param {{ name: string, sha256?: string }} image
- * @param {(progress: UploadProgress) => void} report
- * @param {AbortSignal} signal
- * @returns {Promise<Answers["jobs/start"]>}
- */
-function send(file, { name, sha256 }, report, signal) {
-  return new Promise((resolve, reject) => {
-    const xhr = new XMLHttpRequest();
-    const show = (/** @type {number} */ sent) =>
-      report({
-        text: `Uploading: ${size(sent)} of ${size(file.size)}. Keep the console open.`,
-        fraction: sent / file.size,
-        uploading: sent < file.size,
-      });
-    xhr.open(
-      "POST",
-      `/v1/images/upload?${new URLSearchParams(sha256 ? { name, sha256 } : { name })}`,
-    );
-    xhr.setRequestHeader("X-Ha-Console", "1");
-    xhr.setRequestHeader("Content-Type", "application/octet-stream");
-    xhr.responseType = "json";
-    xhr.upload.onprogress = ({ loaded }) => show(loaded);
-    xhr.onload = () =>
-      xhr.status === 200
-        ? resolve(xhr.response)
-        : reject(new Refusal(xhr.status, xhr.response ?? {}));
-    xhr.onabort = () => reject(new Error("the upload was canceled"));
-    xhr.onerror = () =>
-      reject(
-        new Refusal(0, {
-          message: "the upload was interrupted",
-          remedy:
-            "The server deletes an incomplete file. Check the list, and upload the file again.",
-        }),
-      );
-    signal.onabort = () => xhr.abort();
-    show(0);
-    xhr.send(file);
-  });
-}
+/** @param {File} file @param {number} sent @returns {UploadProgress} */
+export const uploadProgress = (file, sent) => ({
+  text: `Uploading: ${size(sent)} of ${size(file.size)}. Keep the console open.`,
+  fraction: sent / file.size,
+  uploading: sent < file.size,
+});
+
+/** @param {UploadProgress} progress */
+export const progressBar = ({ text, fraction }) =>
+  el("label.field", el("span", text), el("progress", { value: fraction }));
 
 /** @param {number} id @param {(progress: UploadProgress) => void} report @param {AbortSignal} signal */
 async function follow(id, report, signal) {

@@ -13,7 +13,17 @@ import { Alone } from "./panel.js";
 const opened = new Cell(/** @type {JobTask | undefined} */ (undefined));
 
 /**
- * A button for an admin. The form keeps the `props` that the page had at the click.
+ * Opens the dialog, or replaces the open one. The form keeps these `props`.
+ * @template {object} P
+ * @param {string} title
+ * @param {import("preact").FunctionComponent<P & { onStarted: () => void }>} Form
+ * @param {P} props
+ */
+export const openDialog = (title, Form, props) =>
+  opened.set({ title, form: (onStarted) => h(Form, { ...props, onStarted }) });
+
+/**
+ * A button for an admin.
  * @template {object} P
  * @param {string} label
  * @param {string} title
@@ -21,10 +31,7 @@ const opened = new Cell(/** @type {JobTask | undefined} */ (undefined));
  * @param {P} props
  */
 export const jobButton = (label, title, Form, props) =>
-  may("ADMIN") &&
-  dialogButton(label, () =>
-    opened.set({ title, form: (onStarted) => h(Form, { ...props, onStarted }) }),
-  );
+  may("ADMIN") && dialogButton(label, () => openDialog(title, Form, props));
 
 export function JobDialog() {
   const task = opened.use();

@@ -23,16 +23,17 @@ export const changeVm = (name, set, unset = []) => ({
  * @param {object} props
  * @param {Content} [props.fields]
  * @param {object} props.request
+ * @param {(request: object) => Promise<PlannedRequest>} [props.prepare] turns the input into the job's request
  * @param {string | false} [props.problem] why the input is invalid
  * @param {string} props.action the label of the button after the preview
  * @param {string} [props.confirm] the name to type, for a job that deletes data
  * @param {() => void} props.onStarted
  */
-export function JobForm({ fields, request, problem, action, confirm, onStarted }) {
+export function JobForm({ fields, request, prepare, problem, action, confirm, onStarted }) {
   const [reason, setReason] = useState("");
   const [typed, setTyped] = useState("");
   const [plan, setPlan] = useState(
-    /** @type {Answers["jobs/start"] & { of: string } | undefined} */ (undefined),
+    /** @type {Answers["jobs/start"] & { of: string, request: object } | undefined} */ (undefined),
   );
   const [sent, setSent] = useState(/** @type {boolean | Error} */ (false));
   const buttons = useRef(/** @type {HTMLElement | null} */ (null));
@@ -43,23 +44,24 @@ export function JobForm({ fields, request, problem, action, confirm, onStarted }
   // A change of any input invalidates the preview.
   const previewed = plan?.of === JSON.stringify(request) && plan;
   const ready = sent !== true && !silentSince.value && !(previewed && confirm && typed !== confirm);
+  const dryRun = async () => {
+    const planned = (await prepare?.(request)) ?? { request, warnings: [] };
+    const answer = await post("jobs/start", { request: planned.request, dryRun: true, reason });
+    const warnings = [...planned.warnings, ...answer.warnings];
+    setPlan({ ...answer, warnings, request: planned.request, of: JSON.stringify(request) });
+    setSent(false);
+  };
+  const start = (/** @type {{ request: object, preview?: string }} */ { request, preview }) =>
+    post("jobs/start", { request, dryRun: false, reason, preview }).then(onStarted);
   const onSubmit = (/** @type {Event} */ event) => {
     event.preventDefault();
     if (!ready) return;
     if (problem) return setSent(new Error(problem));
     setSent(true);
-    const preview = previewed ? previewed.preview : undefined;
-    post("jobs/start", { request, dryRun: !previewed, reason, preview }).then(
-      (answer) => {
-        if (previewed) return onStarted();
-        setPlan({ ...answer, of: JSON.stringify(request) });
-        setSent(false);
-      },
-      (refusal) => {
-        if (refusal.code === "configuration-conflict") setPlan(undefined);
-        setSent(previewed ? uncertain(refusal) : refusal);
-      },
-    );
+    (previewed ? start(previewed) : dryRun()).catch((refusal) => {
+      if (refusal.code === "configuration-conflict") setPlan(undefined);
+      setSent(previewed ? uncertain(refusal) : refusal);
+    });
   };
   const onClick = (/** @type {MouseEvent} */ event) => event.detail > 1 && event.preventDefault();
   return el(

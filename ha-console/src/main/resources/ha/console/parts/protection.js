@@ -3,6 +3,7 @@
 import { capital, counted, el, joined, useState } from "../base/dom.js";
 import { resourceLink } from "../base/route.js";
 import { ago } from "../base/time.js";
+import { alertTestButton } from "./alert-test.js";
 import { advice, codeTag } from "./offer.js";
 import { signed } from "./signs.js";
 
@@ -26,11 +27,12 @@ const label = ({ question }) => question.toLowerCase();
 const applies = ({ reasons }) => !reasons.some(({ code }) => code === "vm-stopped");
 
 /** @param {VerdictReason} reason */
-const explanation = ({ text, code, fixes }) => [
+export const explanation = ({ text, code, fixes }) => [
   text,
   " ",
   codeTag(code),
   fixes.map((fix, i) => el("span.aside", i > 0 && "Or: ", advice(fix))),
+  code === "alert-delivery-not-tested" && el("span.tools", alertTestButton()),
 ];
 
 /** @param {{ verdict: VmVerdict }} props */

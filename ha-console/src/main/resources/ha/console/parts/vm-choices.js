@@ -25,6 +25,17 @@ export const whenListed = (asked, form) => [
 export const commonBridges = (servers) =>
   servers[0]?.bridges.filter((name) => servers.every((one) => one.bridges.includes(name))) ?? [];
 
+/** The label of a field for a VLAN. */
+export const VLAN = "VLAN (optional)";
+
+/** @param {string} vlan @param {string} mac */
+export const networkProblem = (vlan, mac = "") =>
+  (vlan.trim() !== "" &&
+    !(/^\d{1,4}$/.test(vlan.trim()) && Number(vlan) >= 1 && Number(vlan) <= 4094) &&
+    "the VLAN must be a number from 1 to 4094, or empty for an untagged interface") ||
+  (!/^(([\da-f]{2}[:-]){5}[\da-f]{2})?$/i.test(mac.trim()) &&
+    "enter a MAC address such as 52:54:00:12:34:56");
+
 /** The volume groups that all these servers have. @param {ServerChoices[]} servers @returns {Option[]} */
 export function commonVolumeGroups(servers) {
   const byName = Map.groupBy(

@@ -4,17 +4,12 @@ import { useOnce } from "../base/answer.js";
 import { el, h, useState } from "../base/dom.js";
 import { gibBytes, isSize } from "../base/sizes.js";
 import { chosen, hinted, more, row, useFields } from "./fields.js";
-import { ImageUpload, listImages } from "./image-upload.js";
+import { dialogButton } from "./config-editor.js";
+import { ImageUpload, isOva, listImages, OVA_ADVICE } from "./image-upload.js";
 import { JobForm } from "./job-form.js";
-import { signed } from "./signs.js";
-import {
-  commonBridges,
-  commonVolumeGroups,
-  imageOptions,
-  isIso,
-  useChoices,
-  whenListed,
-} from "./vm-choices.js";
+import { imageOptions, isIso, networkProblem, useChoices, VLAN, whenListed } from "./vm-choices.js";
+import { openImport } from "./vm-import.js";
+import { usePlacement } from "./vm-placement.js";
 
 /** @typedef {import("./fields.js").Option} Option */
 /** @typedef {ReturnType<typeof useFields<typeof DEFAULTS>>} Fields */
@@ -29,19 +24,15 @@ const DEFAULTS = {
   memory: "2",
   cpus: "2",
   disk: "20",
-  first: "",
-  second: "",
-  fileSystem: "",
-  group: "",
-  blankDisk: "",
   bridge: "",
+  vlan: "",
+  mac: "",
   cloudInit: "true",
   user: "",
   keys: "",
   address: "",
   gateway: "",
   dns: "",
-  hypervisor: "",
   cpuModel: "",
   start: "true",
   startOn: "",
@@ -49,7 +40,6 @@ const DEFAULTS = {
 
 /** No name in the library has a slash. */
 const FILE = "/";
-const BLANK_DISK = "/";
 const FORMATS = ["qcow2", "raw", "vmdk", "vhdx", "vhd", "vdi", "iso"];
 
 /** @type {Record<string, { label: string, settings: Record<string, string> }>} */
@@ -76,9 +66,9 @@ function CreateForm({ choices, onStarted }) {
   const form = useFields(DEFAULTS);
   const { values, text, list, check } = form;
   const source = useSource(form, servers);
-  const place = placement(form, choices);
+  const place = usePlacement(choices);
   const login = source.request.image && firstBoot(form);
-  const xen = (values.hypervisor || servers[0]?.hypervisor) === "XEN";
+  const xen = place.xen;
   const request = {
     type: "CreateVm",
     name: values.name.trim(),
@@ -88,10 +78,12 @@ function CreateForm({ choices, onStarted }) {
     ...source.request,
     ...place.request,
     cloudInit: login?.request,
-    hypervisor: values.hypervisor || undefined,
+    bridge: chosen(values.bridge, place.bridges) || undefined,
     cpuModel: (!xen && values.cpuModel.trim()) || undefined,
     settings: {
       ...(xen ? {} : SYSTEMS[values.system].settings),
+      "networks.lan.vlan": values.vlan.trim() || undefined,
+      "networks.lan.mac": values.mac.trim() || undefined,
       "start-on": (values.start && values.startOn) || undefined,
     },
     setUpSsh: true,
@@ -104,12 +96,10 @@ function CreateForm({ choices, onStarted }) {
     source.problem ||
     (!sized && "the memory, the CPUs and the disk size must be positive numbers") ||
     place.problem ||
+    networkProblem(values.vlan, values.mac) ||
     login?.problem;
   const fields = [
-    servers.map(
-      ({ node, problem }) =>
-        problem && !values.hypervisor && el("p", signed("doubtful", `On ${node}: ${problem}`)),
-    ),
+    place.warnings,
     text("Name", "name"),
     source.fields,
     !xen &&
@@ -120,6 +110,7 @@ function CreateForm({ choices, onStarted }) {
       ),
     row(text("Memory in GiB", "memory"), text("CPUs", "cpus"), text("Disk in GiB", "disk")),
     place.fields,
+    row(list("Bridge", "bridge", place.bridges), text(VLAN, "vlan")),
     values.start &&
       servers.length > 1 &&
       list("Start on", "startOn", [
@@ -129,12 +120,8 @@ function CreateForm({ choices, onStarted }) {
     login?.fields,
     more(
       "More options",
-      list("Hypervisor", "hypervisor", [
-        ["", "Automatic"],
-        ["KVM", "KVM"],
-        ["XEN", "Xen"],
-        ["QEMU", "QEMU (a slow emulation for trials)"],
-      ]),
+      text(hinted("MAC address", "If empty, the cluster generates one."), "mac"),
+      place.hypervisorField,
       !xen &&
         text(hinted("CPU model", "If empty, the best one that both nodes support."), "cpuModel"),
       check("Start the VM", "start"),
@@ -170,6 +157,7 @@ function useSource({ values, set, text, list }, servers) {
     problem:
       (!path && (isFile ? "enter the path of the file" : "choose an image or an ISO")) ||
       (isFile && !path.startsWith("/") && "enter a path that starts with a slash") ||
+      (isOva(path) && OVA_ADVICE) ||
       (!iso && !FORMATS.includes(format) && "choose the format of the file"),
     fields: [
       list("Image or ISO", "source", options),
@@ -182,51 +170,11 @@ function useSource({ values, set, text, list }, servers) {
           ),
       ],
       more("Upload an image or an ISO", h(ImageUpload, { onAdded })),
-    ],
-  };
-}
-
-/** The nodes, their storage and their network. @param {Fields} form @param {VmChoices} choices */
-function placement({ values, text, list }, { servers, fileSystems }) {
-  const all = servers.map(({ node }) => node);
-  const first = chosen(values.first, all);
-  const others = all.filter((node) => node !== first);
-  const pair = [first, chosen(values.second, others)];
-  const used = servers.filter(({ node }) => pair.includes(node));
-  const bridges = commonBridges(used);
-  const common = commonVolumeGroups(used);
-  const hasGroups = used.every(({ volumeGroups }) => volumeGroups.length);
-  /** @type {Option[]} */
-  const ownGroups = !common.length && hasGroups ? [["", "The one on each node"]] : [];
-  /** @type {Option[]} */
-  const groups = [...common, ...ownGroups, [BLANK_DISK, "A new one on a blank disk"]];
-  const group = values.fileSystem ? "" : chosen(values.group, groups);
-  const blank = group === BLANK_DISK;
-  const disk = values.blankDisk.trim();
-  return {
-    request: {
-      target: {
-        nodes: all.length > 2 ? pair : [],
-        volumeGroup: (!blank && group) || undefined,
-        disks: blank ? { "*": disk } : {},
-        fileSystem: values.fileSystem || undefined,
-      },
-      bridge: chosen(values.bridge, bridges) || undefined,
-    },
-    problem: blank && !disk.startsWith("/dev/") && "enter a blank disk, such as /dev/sdb",
-    fields: [
-      all.length > 2 &&
-        row(list("First node", "first", all), list("Second node", "second", others)),
-      fileSystems.length > 0 &&
-        list("Storage", "fileSystem", [
-          ["", "A volume of its own"],
-          ...fileSystems.map((name) => /** @type {Option} */ ([name, `Files on ${name}`])),
-        ]),
-      row(
-        !values.fileSystem && list("Volume group", "group", groups),
-        list("Bridge", "bridge", bridges.length ? bridges : [["", "None on both nodes"]]),
+      el(
+        "div.tools",
+        el("span.faint", "For an export of VMware or VirtualBox:"),
+        dialogButton("Import an OVA", openImport),
       ),
-      blank && text(hinted("Blank disk", "It must have this path on both nodes."), "blankDisk"),
     ],
   };
 }

@@ -4,12 +4,20 @@ import { useOnce } from "../base/answer.js";
 import { el, h, table, useState } from "../base/dom.js";
 import { may } from "../base/live.js";
 import { gibBytes, isSize, size, sizeValue } from "../base/sizes.js";
-import { chosen, hinted, more, useFields } from "./fields.js";
+import { chosen, hinted, more, row, useFields } from "./fields.js";
 import { ImageUpload, listImages } from "./image-upload.js";
 import { jobButton } from "./job-dialog.js";
 import { changeVm, JobForm } from "./job-form.js";
 import { nothing } from "./panel.js";
-import { commonBridges, imageOptions, isIso, useChoices, whenListed } from "./vm-choices.js";
+import {
+  commonBridges,
+  imageOptions,
+  isIso,
+  networkProblem,
+  useChoices,
+  VLAN,
+  whenListed,
+} from "./vm-choices.js";
 
 /** @typedef {{ vm: VmFacts, onStarted: () => void }} FormProps */
 
@@ -157,14 +165,17 @@ export function Networks({ vm }) {
   if (!vm.details.networks.length) return nothing("No network interfaces are known.");
   return table(
     ["Interface", "Bridge", ...(editable ? ["Commands"] : [])],
-    vm.details.networks.map(({ name, mac, bridge }) => [
+    vm.details.networks.map(({ name, mac, bridge, vlan }) => [
       [name ?? mac, name && el("span.aside", mac)],
-      bridge ?? "see the definition",
+      [bridge ?? "see the definition", vlan && el("span.aside", `VLAN ${vlan}`)],
       ...(editable && name
         ? [
             el(
               "div.tools",
-              jobButton("Change", `Change the network ${name}`, NetworkForm, { vm, name, bridge }),
+              jobButton("Change", `Change the network ${name}`, NetworkForm, {
+                vm,
+                old: { name, mac, bridge, vlan },
+              }),
               jobButton("Disconnect", `Remove the network interface ${name}`, JobForm, {
                 request: changeVm(vm.name, {}, [`networks.${name}`]),
                 action: `Remove ${name}`,
@@ -176,27 +187,41 @@ export function Networks({ vm }) {
   );
 }
 
-/** Adds an interface, or changes the bridge of the one with this name. @param {FormProps & { name?: string, bridge?: string | null }} props */
-function NetworkForm({ vm, name: existing, bridge, onStarted }) {
-  const { values, text, list } = useFields({ name: "", bridge: bridge ?? "", mac: "" });
-  const name = existing ?? values.name.trim();
+/** Adds an interface, or changes the `old` one. @param {FormProps & { old?: NetworkDetails }} props */
+function NetworkForm({ vm, old, onStarted }) {
+  const { values, text, list } = useFields({
+    name: old?.name ?? "",
+    bridge: old?.bridge ?? "",
+    vlan: String(old?.vlan ?? ""),
+    mac: old?.mac ?? "",
+  });
+  const [name, vlan, mac] = [values.name.trim(), values.vlan.trim(), values.mac.trim()];
+  const key = `networks.${name}`;
   const nodes = vm.volumes.flatMap(({ replicas }) => replicas.map(({ node }) => node));
   return whenListed(useChoices(), ({ servers }) => {
-    const bridges = commonBridges(servers.filter(({ node }) => nodes.includes(node)));
+    const common = commonBridges(servers.filter(({ node }) => nodes.includes(node)));
+    // A change of the VLAN must not select another bridge unnoticed.
+    const bridges = [...new Set([...common, ...(old?.bridge ? [old.bridge] : [])])];
     return h(JobForm, {
       fields: [
-        !existing && text("Name", "name"),
-        list("Bridge", "bridge", bridges),
-        !existing && text("MAC address (optional)", "mac"),
+        !old && text("Name", "name"),
+        row(list("Bridge", "bridge", bridges), text(VLAN, "vlan")),
+        text(old ? "MAC address" : "MAC address (optional)", "mac"),
       ],
-      request: changeVm(vm.name, {
-        [`networks.${name}.bridge`]: chosen(values.bridge, bridges),
-        [`networks.${name}.mac`]: values.mac.trim() || undefined,
-      }),
+      request: changeVm(
+        vm.name,
+        {
+          [`${key}.bridge`]: chosen(values.bridge, bridges),
+          [`${key}.vlan`]: vlan || undefined,
+          [`${key}.mac`]: (mac !== old?.mac && mac) || undefined,
+        },
+        old?.vlan && !vlan ? [`${key}.vlan`] : [],
+      ),
       problem:
         (!bridges.length && "the VM's nodes have no network bridge in common") ||
-        (!existing && nameProblem(name, vm.details.networks)),
-      action: `${existing ? "Change" : "Add"} ${name}`,
+        (old ? !mac && "enter a MAC address" : nameProblem(name, vm.details.networks)) ||
+        networkProblem(vlan, mac),
+      action: `${old ? "Change" : "Add"} ${name}`,
       onStarted,
     });
   });

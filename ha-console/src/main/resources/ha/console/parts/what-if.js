@@ -18,7 +18,7 @@ export function fateLook({ outcome, from, to }) {
     case "MOVES":
       return {
         sign: "next",
-        words: `would move to ${to.filter((node) => !from.includes(node)).join(", ") || to.join(", ")}`,
+        words: `would restart on ${to.filter((node) => !from.includes(node)).join(", ") || to.join(", ")}`,
       };
     case "RESTARTS":
       return { sign: "busy", words: "would restart" };
