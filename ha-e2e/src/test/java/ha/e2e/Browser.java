@@ -134,6 +134,8 @@ final class Browser implements AutoCloseable {
             if (!found.isEnabled()) {
               return false;
             }
+            // The page's header would cover a button that the driver scrolls to the top.
+            driver.executeScript("arguments[0].scrollIntoView({ block: 'center' })", found);
             found.click();
             return true;
           } catch (NoSuchElementException | StaleElementReferenceException e) {
@@ -146,6 +148,10 @@ final class Browser implements AutoCloseable {
   void fill(String label, String text) {
     WebElement input = find(labeled(label) + "/*[self::input or self::textarea]");
     input.sendKeys(Keys.chord(Keys.CONTROL, "a"), text);
+  }
+
+  void chooseFile(String label, Path file) {
+    find(labeled(label) + "/input").sendKeys(file.toString());
   }
 
   void choose(String label, String option) {

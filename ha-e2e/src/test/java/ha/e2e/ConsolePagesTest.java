@@ -348,8 +348,8 @@ class ConsolePagesTest {
     String survivor = cluster.other(victim).name();
     Browser browser = loggedIn(cluster, victim);
     browser.click("Simulate failure: " + victim);
-    browser.awaitText("tbody th", "would move to");
-    String heir = webRow(browser).replaceFirst(".* would move to (\\w+).*", "$1");
+    browser.awaitText("tbody th", "would restart on");
+    String heir = webRow(browser).replaceFirst(".* would restart on (\\w+).*", "$1");
     assertThat(browser.barriers()).isEmpty();
     browser.photograph("console-what-if");
 
@@ -372,6 +372,7 @@ class ConsolePagesTest {
     assertThat(browser.holds("document.querySelector('.lane .span .fencing')")).isTrue();
     assertThat(browser.barriers()).isEmpty();
     browser.photograph("console-timeline");
+    new FailureCount(browser).checkLatestLoss();
 
     browser.go("");
     cluster.node(victim).staysOff(false);

@@ -84,6 +84,7 @@ class ConsoleVmTest {
       awaitGuest(browser, source, "y");
       new TypedVmPage(browser).check();
       powerOffAndRemove(browser, cluster);
+      new SetupPage(browser, cluster).check();
       browser.checkRequests();
       // Chromium logs a performance hint about reading from a canvas.
       assertThat(browser.complaints()).allMatch(line -> line.contains("willReadFrequently"));

@@ -9,7 +9,7 @@ import org.openqa.selenium.Keys;
  * prepared facts about the VM "guest". Only the refusals of its requests come from a daemon.
  */
 record TypedVmPage(Browser browser) {
-  private static final String FACTS =
+  static final String FACTS =
       """
       window.realFetch = fetch;
       const at = new Date();
@@ -22,7 +22,7 @@ record TypedVmPage(Browser browser) {
       const answers = {
         "vms/details": { typed: true, applied: true, memoryBytes: 2 ** 32, cpus: 2, volumes: ["guest-disk"],
           disks: [disk("root", "vda", 100, 40), disk("data", "vdb", 101, 200)],
-          networks: [{ name: "lan", mac: "52:54:00:12:34:56", bridge: "br0" }],
+          networks: [{ name: "lan", mac: "52:54:00:12:34:56", bridge: "br0", vlan: 20 }],
           settings: [setting("memory", "4G", "2GiB", "memory of the guest"), setting("cpus", null, "2", "CPUs"),
             setting("discard", null, "false", "pass TRIM", ["true", "false"]), setting("iso", "debian.iso", "", "")],
           pending: ["memory: 2G -> 4G"] },
@@ -49,6 +49,7 @@ record TypedVmPage(Browser browser) {
     assertThat(browser.barriers()).isEmpty();
     browser.photographAtBothWidths("console-vm-create");
     expectRefusal();
+    assertSent("\"networks.lan.vlan\":\"20\"");
 
     fillInNewVm();
     browser.choose("Storage", "Files on images-fs");
@@ -72,7 +73,12 @@ record TypedVmPage(Browser browser) {
     submit("Detach");
     submit("Delete");
     submit("Eject");
-    submit("Add network", "Name", "backup");
+    submit("Add network", "Name", "backup", "VLAN", "30", "MAC", "52:54:00:00:00:07");
+    assertSent("backup.vlan\":\"30\",\"networks.backup.mac\":\"52:54:00:00:00:07");
+    inspect("Change", "console-network", "VLAN", Keys.DELETE.toString());
+    assertSent("{\"networks.lan.bridge\":\"br0\"},\"unset\":[\"networks.lan.vlan\"]");
+    inspect("Clone", "console-clone", "Name", "copy");
+    inspect("Rename", "console-rename", "New name", "shop");
     submit("Take snapshot", "Name", "second");
     submit("Roll back");
     submit("Set up SSH");
@@ -86,6 +92,19 @@ record TypedVmPage(Browser browser) {
     browser.choose("Image or ISO", "debian.qcow2");
     browser.fill("Public SSH keys", "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI" + "A".repeat(43));
     browser.fill("IP address", "192.0.2.50");
+    browser.fill("VLAN", "20");
+  }
+
+  private void inspect(String button, String picture, String label, String text) {
+    browser.click(button);
+    browser.fill(label, text);
+    assertThat(browser.barriers()).isEmpty();
+    browser.photographAtBothWidths(picture);
+    expectRefusal();
+  }
+
+  private void assertSent(String part) {
+    assertThat(String.valueOf(browser.run("return window.sent"))).contains(part);
   }
 
   private void submit(String button, String... labelsAndTexts) {
@@ -97,7 +116,7 @@ record TypedVmPage(Browser browser) {
   }
 
   /** Only a daemon's refusal has a code. */
-  private void expectRefusal() {
+  void expectRefusal() {
     browser.click("Preview");
     browser.awaitText("dialog .refusal", "[");
     assertThat(browser.texts("dialog .refusal").getFirst())
