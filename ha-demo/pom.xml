@@ -13,7 +13,7 @@
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-cli</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-fencing</artifactId></dependency>
-    <dependency><groupId>ha</groupId><artifactId>ha-daemon</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-daemon</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-picocli</artifactId></dependency>
   </dependencies>
 </project>

@@ -45,16 +45,15 @@ public record AgentSettings(
         runDirectory, logDirectory, ocfRoot, ocfStateDirectory, commands, clock, view);
   }
 
+  /** A copy that runs its programs with {@code other}. */
+  public AgentSettings withCommands(Commands other) {
+    return new AgentSettings(
+        runDirectory, logDirectory, ocfRoot, ocfStateDirectory, other, clock, cluster);
+  }
+
   /** A copy for use outside the daemon. It does not record programs in the command journal. */
   public AgentSettings unnoted() {
-    return new AgentSettings(
-        runDirectory,
-        logDirectory,
-        ocfRoot,
-        ocfStateDirectory,
-        CommandRunner.system(CommandJournal.none()),
-        clock,
-        cluster);
+    return withCommands(CommandRunner.system(CommandJournal.none()));
   }
 
   /** Settings without directories, for callers that only read agent metadata. */

@@ -2,13 +2,33 @@ package ha.api;
 
 import ha.model.Phrases;
 import ha.model.ResourceId;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
 import ha.model.message.Fix;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The errors about VMs that both the daemon and {@code hactl} report. */
 public final class VmErrors {
+  /** The node attribute that marks the servers of {@code hactl demo vms}. */
+  public static final String DEMO_SERVER = "hactl-demo";
+
   private VmErrors() {}
+
+  /** Present in a demo, where {@code virsh console} could reach a real VM of the same name. */
+  public static Optional<ApiError> noConsole(Definitions definitions) {
+    return definitions.nodes().values().stream()
+        .filter(node -> AttributeSet.says(node.attributes(), DEMO_SERVER, "true"))
+        .findFirst()
+        .map(_ ->
+            notInDemo("the demo's guests are simulated, and have no screen or serial console"));
+  }
+
+  public static ApiError notInDemo(String problem) {
+    return ApiError.of(
+        RequestError.NOT_IN_DEMO, problem, Fix.advice("use this function on real servers"));
+  }
 
   public static ApiError notFound(ResourceId name) {
     return ApiError.of(

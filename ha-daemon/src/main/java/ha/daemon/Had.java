@@ -5,6 +5,7 @@ import ha.daemon.runtime.CacheTraining;
 import ha.daemon.runtime.Daemon;
 import ha.daemon.runtime.StartupException;
 import ha.daemon.runtime.config.SetLinks;
+import ha.daemon.runtime.host.NodeHost;
 import ha.daemon.runtime.logging.LogBuffer;
 import ha.membership.links.KeyFile;
 import ha.membership.links.LinksException;
@@ -135,7 +136,7 @@ public final class Had {
       throws StartupException, InterruptedException {
     LogBuffer log = LogBuffer.replaceStandardOutput();
     try {
-      return Daemon.prepare(config, witness).serve(log::drain);
+      return Daemon.prepare(config, NodeHost.LOCAL, witness).serve(log::drain);
     } catch (StartupException e) {
       log.drain();
       ExitReasonFile.write(config.socket(), String.valueOf(e.getMessage()));

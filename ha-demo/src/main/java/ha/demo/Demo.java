@@ -1,20 +1,12 @@
 package ha.demo;
 
-import ha.api.ApiClient;
 import ha.api.ClusterStatus;
-import ha.api.Endpoints;
-import ha.api.OutageReport;
-import ha.api.Queries;
-import ha.api.Reply;
 import ha.cli.Context;
 import ha.cli.ExitCode;
-import ha.cli.Hactl;
 import ha.demo.DemoTimeline.Event;
 import ha.model.NodeName;
 import ha.model.json.Json;
-import ha.model.outage.Outage;
 import ha.model.system.FileTree;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,10 +46,11 @@ final class Demo {
       context.err().println("hactl demo: " + e.getMessage());
       return false;
     }
-    DemoDirectory directory = DemoDirectory.create(plan.nodes(), home.resolve("bin/had"));
+    DemoDirectory directory = DemoDirectory.create(plan.nodes());
     plan.write(directory);
     boolean done;
-    try (DemoCluster cluster = new DemoCluster(plan, directory, home.resolve("bin/had"));
+    try (DemoCluster cluster =
+            new DemoCluster(plan, directory, this::daemonCommand, DemoNode.PowerListener.NONE);
         ServiceClient client = new ServiceClient(DemoPlan.SERVICE_ADDRESS, plan.servicePort())) {
       Thread stop = Thread.ofPlatform().unstarted(cluster::close);
       Runtime.getRuntime().addShutdownHook(stop);
@@ -79,6 +70,11 @@ final class Demo {
       FileTree.delete(directory.root());
     }
     return done;
+  }
+
+  private List<String> daemonCommand(Path config) {
+    return List.of(
+        home.resolve("bin/had").toString(), "--foreground", "--config", config.toString());
   }
 
   private boolean tell(DemoCluster cluster, ServiceClient client, @Nullable Path report)
@@ -177,27 +173,17 @@ final class Demo {
   /** Detection, fencing and start, as the survivors recorded them. */
   private void collect(DemoCluster cluster, NodeName asked, Instant since, DemoTimeline timeline)
       throws InterruptedException, DemoFailed {
-    ApiClient api = new ApiClient(cluster.directory().socket(asked), Duration.ofSeconds(5));
     await(
-        () -> endedOutage(api, since).isPresent(),
+        () -> cluster.endedOutage(asked, DemoPlan.WEB, since).isPresent(),
         "the cluster did not record the outage of the resource 'web'");
-    endedOutage(api, since)
+    cluster
+        .endedOutage(asked, DemoPlan.WEB, since)
         .ifPresent(outage -> {
           timeline.add(outage.detected(), "detected", outage.node().value());
           timeline.add(outage.fenced(), "fenced (off confirmed)", outage.node().value());
           timeline.add(
               outage.ended(), "started", outage.resumedOn().map(NodeName::value).orElse(""));
         });
-  }
-
-  private static Optional<Outage> endedOutage(ApiClient api, Instant since) {
-    Queries.OfOutages query = new Queries.OfOutages(Optional.of(DemoPlan.WEB), Optional.of(since));
-    return api.call(Endpoints.OUTAGES, query) instanceof Reply.Done<OutageReport> done
-        ? done.answer().outages().stream()
-            .map(OutageReport.Item::outage)
-            .filter(o -> !o.ongoing())
-            .findFirst()
-        : Optional.empty();
   }
 
   private void rejoin(DemoCluster cluster, DemoTimeline timeline)
@@ -232,16 +218,7 @@ final class Demo {
   /** Runs a command as a user would, and shows it. */
   private void hactl(DemoCluster cluster, NodeName asked, String... arguments) throws DemoFailed {
     say("  $ hactl " + String.join(" ", arguments));
-    Map<String, String> environment = new TreeMap<>(context.environment());
-    environment.put("HACTL_SOCKET", cluster.directory().socket(asked).toString());
-    int code =
-        Hactl.run(
-            List.of(arguments),
-            new ByteArrayInputStream(new byte[0]),
-            context.out(),
-            context.err(),
-            environment,
-            context.surroundings());
+    int code = cluster.hactl(context, asked, List.of(arguments), context.out(), context.err());
     if (code != ExitCode.OK) {
       throw new DemoFailed("hactl " + String.join(" ", arguments) + " exited with code " + code);
     }

@@ -4,19 +4,29 @@ import ha.api.ApiClient;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.NodeStatus;
+import ha.api.OutageReport;
 import ha.api.Queries;
 import ha.api.ResourceStatus;
+import ha.cli.Context;
+import ha.cli.Hactl;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.outage.Outage;
 import ha.model.snapshot.Standing;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Starts and queries the nodes of a demo. */
@@ -27,13 +37,22 @@ final class DemoCluster implements AutoCloseable {
   private final DemoDirectory directory;
   private final Map<NodeName, DemoNode> nodes = new LinkedHashMap<>();
 
-  DemoCluster(DemoPlan plan, DemoDirectory directory, Path had) throws IOException {
+  /** {@code daemonCommand} gives the command line for a {@code had.yaml}. */
+  DemoCluster(
+      DemoPlan plan,
+      DemoDirectory directory,
+      Function<Path, List<String>> daemonCommand,
+      DemoNode.PowerListener listener)
+      throws IOException {
     this.plan = plan;
     this.directory = directory;
     for (NodeName name : plan.nodes()) {
       InetSocketAddress bmc =
           new InetSocketAddress(InetAddress.ofLiteral(plan.bmcAddress(name)), plan.bmcPort());
-      nodes.put(name, new DemoNode(name, directory, had, bmc));
+      nodes.put(
+          name,
+          new DemoNode(
+              name, directory, daemonCommand.apply(directory.config(name)), listener, bmc));
     }
   }
 
@@ -98,7 +117,7 @@ final class DemoCluster implements AutoCloseable {
             + last.map(s -> "; problems: " + s.problems()).orElse(""));
   }
 
-  private static boolean allMembers(ClusterStatus status) {
+  static boolean allMembers(ClusterStatus status) {
     return status.nodes().stream().map(NodeStatus::standing).allMatch(s -> s == Standing.MEMBER);
   }
 
@@ -123,6 +142,31 @@ final class DemoCluster implements AutoCloseable {
       }
     }
     return active;
+  }
+
+  /** Runs {@code hactl} against one node, and returns its exit code. */
+  int hactl(
+      Context context, NodeName asked, List<String> arguments, PrintStream out, PrintStream err) {
+    Map<String, String> environment = new TreeMap<>(context.environment());
+    environment.put("HACTL_SOCKET", directory.socket(asked).toString());
+    return Hactl.run(
+        arguments,
+        new ByteArrayInputStream(new byte[0]),
+        out,
+        err,
+        environment,
+        context.surroundings());
+  }
+
+  /** The first outage of a service since a moment, once it has ended. */
+  Optional<Outage> endedOutage(NodeName asked, ResourceId service, Instant since) {
+    Queries.OfOutages query = new Queries.OfOutages(Optional.of(service), Optional.of(since));
+    return new ApiClient(directory.socket(asked), CALL)
+        .call(Endpoints.OUTAGES, query).done().stream()
+            .flatMap(report -> report.outages().stream())
+            .map(OutageReport.Item::outage)
+            .filter(outage -> !outage.ongoing())
+            .findFirst();
   }
 
   @Override

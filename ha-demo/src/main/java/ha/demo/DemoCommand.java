@@ -5,10 +5,16 @@ import ha.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code hactl demo}. */
 @Command(
@@ -20,6 +26,16 @@ final class DemoCommand implements Callable<Integer> {
   private static final int MAX_NODES = 8;
 
   private final Context context;
+
+  @Spec private @Nullable CommandSpec spec;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "vms",
+      description =
+          "Show VMs on two simulated servers instead: a live migration and a power loss. Needs no"
+              + " root and no hypervisor.")
+  private @Nullable String scenario;
 
   @Option(
       names = "--nodes",
@@ -48,6 +64,14 @@ final class DemoCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    Optional<String> mistake = scenarioMistake();
+    if (mistake.isPresent()) {
+      context.err().println("hactl demo: " + mistake.get());
+      return ExitCode.USAGE;
+    }
+    if (scenario != null) {
+      return VmDemo.run(context, keep) ? ExitCode.OK : ExitCode.FAILED;
+    }
     if (nodes < MIN_NODES || nodes > MAX_NODES) {
       context
           .err()
@@ -74,6 +98,21 @@ final class DemoCommand implements Callable<Integer> {
     }
     Demo demo = new Demo(context, home, nodes, fault);
     return demo.run(keep, report) ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private Optional<String> scenarioMistake() {
+    if (scenario == null) {
+      return Optional.empty();
+    }
+    if (!scenario.equals("vms")) {
+      return Optional.of(
+          "there is no demo named '" + scenario + "'; run 'hactl demo vms' or 'hactl demo'");
+    }
+    return Stream.of("--nodes", "--fault", "--report")
+        .filter(Objects.requireNonNull(spec).commandLine().getParseResult()::hasMatchedOption)
+        .findFirst()
+        .map(option ->
+            option + " does not apply to 'hactl demo vms'; omit the option, or omit 'vms'");
   }
 
   /** The installation directory, which is the parent of this jar's lib directory. */

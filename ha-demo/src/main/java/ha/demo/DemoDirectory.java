@@ -1,10 +1,11 @@
 package ha.demo;
 
+import ha.membership.links.KeyFile;
+import ha.membership.links.LinksException;
 import ha.model.NodeName;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,18 +14,14 @@ import java.util.List;
 record DemoDirectory(Path root) {
 
   /** Creates a new temporary directory. */
-  static DemoDirectory create(List<NodeName> nodes, Path had)
-      throws IOException, InterruptedException {
+  static DemoDirectory create(List<NodeName> nodes) throws IOException {
     DemoDirectory directory = new DemoDirectory(Files.createTempDirectory("ha-demo-"));
     Files.createDirectories(directory.shared());
     Files.createDirectories(directory.root.resolve("secrets"));
-    Process key =
-        new ProcessBuilder(had.toString(), "--create-key", directory.root.resolve("key").toString())
-            .redirectErrorStream(true)
-            .start();
-    String said = new String(key.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (key.waitFor() != 0) {
-      throw new IOException("cannot create the demo's key: " + said);
+    try {
+      KeyFile.create(directory.root.resolve("key"));
+    } catch (LinksException e) {
+      throw new IOException("cannot create the demo's key: " + e.getMessage(), e);
     }
     for (NodeName node : nodes) {
       Files.createDirectories(directory.node(node));

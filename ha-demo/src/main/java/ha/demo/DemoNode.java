@@ -2,6 +2,7 @@ package ha.demo;
 
 import static java.util.stream.Collectors.toSet;
 
+import ha.agents.command.Signals;
 import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.PowerSwitch;
 import ha.fencing.ipmi.sim.SimulatedBmc;
@@ -32,11 +33,13 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   /** The simulated boot time. A real server takes a minute or more. */
   private static final Duration BOOT = Duration.ofSeconds(2);
 
+  private static final int SIGSTOP = 19;
   private static final Duration CENSUS = Duration.ofMillis(100);
 
   private final NodeName name;
   private final DemoDirectory directory;
-  private final Path had;
+  private final List<String> daemonCommand;
+  private final PowerListener listener;
   private final SimulatedBmc bmc;
   private final Map<Long, Instant> processes = new ConcurrentHashMap<>();
   private final Thread census;
@@ -44,11 +47,24 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   private volatile boolean on;
   private @Nullable Thread booting;
 
-  DemoNode(NodeName name, DemoDirectory directory, Path had, InetSocketAddress bmcAddress)
+  /** Follows the power of the nodes. */
+  interface PowerListener {
+    PowerListener NONE = (_, _) -> {};
+
+    void setPower(NodeName node, boolean on);
+  }
+
+  DemoNode(
+      NodeName name,
+      DemoDirectory directory,
+      List<String> daemonCommand,
+      PowerListener listener,
+      InetSocketAddress bmcAddress)
       throws IOException {
     this.name = name;
     this.directory = directory;
-    this.had = had;
+    this.daemonCommand = daemonCommand;
+    this.listener = listener;
     String password = Files.readString(directory.password(name));
     this.bmc =
         SimulatedBmc.of(this, BmcUser.administrator("ha", password)).listen(bmcAddress).start();
@@ -70,6 +86,7 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   @Override
   public synchronized void powerOn() {
     if (!on) {
+      kill(alive());
       on = true;
       booting = Thread.ofVirtual().name("boot-" + name).start(this::boot);
     }
@@ -91,10 +108,10 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   private void startDaemon() {
     try {
       FileTree.delete(directory.run(name));
+      listener.setPower(name, true);
       daemon =
           Optional.of(
-              new ProcessBuilder(
-                      had.toString(), "--foreground", "--config", directory.config(name).toString())
+              new ProcessBuilder(daemonCommand)
                   .redirectErrorStream(true)
                   .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.log(name).toFile()))
                   .start());
@@ -116,6 +133,17 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
     kill(alive());
     kill(orphanedServices());
     processes.clear();
+    listener.setPower(name, false);
+    on = false;
+  }
+
+  /**
+   * Loses power without a request to the BMC. The daemon is only frozen until the next power-on,
+   * because closed ports would show its peer more than a dead server does.
+   */
+  synchronized void losePower() {
+    daemon.ifPresent(process -> Signals.toProcess(process.pid(), SIGSTOP));
+    listener.setPower(name, false);
     on = false;
   }
 
@@ -138,7 +166,7 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   }
 
   boolean daemonIsAlive() {
-    return daemon.map(Process::isAlive).orElse(false);
+    return on && daemon.map(Process::isAlive).orElse(false);
   }
 
   /** Records the daemon's descendants regularly, because they are orphaned when it is killed. */

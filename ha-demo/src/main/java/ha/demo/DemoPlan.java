@@ -47,7 +47,12 @@ record DemoPlan(
    * @throws DemoFailed if the example is missing or wrong
    */
   static DemoPlan make(int count, Path example) throws IOException, DemoFailed {
-    ReadResult read = new YamlReader().read(example.getFileName() + "", Files.readString(example));
+    return make(count, example.toString(), Files.readString(example));
+  }
+
+  /** Uses a configuration that is not in a file. */
+  static DemoPlan make(int count, String example, String yaml) throws IOException, DemoFailed {
+    ReadResult read = new YamlReader().read(example, yaml);
     if (read.definitions().isEmpty()) {
       throw new DemoFailed(
           example
@@ -135,7 +140,9 @@ record DemoPlan(
         List.of("127.0.1." + number(name), "127.0.2." + number(name)),
         1,
         0,
-        List.of(),
+        Optional.ofNullable(example.nodes().get(name))
+            .map(NodeDefinition::attributes)
+            .orElse(List.of()),
         List.of(),
         SourcePosition.NONE);
   }

@@ -38,7 +38,8 @@ final class DemoNodeTest {
     ProcessHandle ofAnotherDemo = orphanedService(directory(other));
     InetSocketAddress bmc = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-    try (DemoNode node = new DemoNode(ALICE, directory, root.resolve("had"), bmc)) {
+    try (DemoNode node =
+        new DemoNode(ALICE, directory, List.of("false"), DemoNode.PowerListener.NONE, bmc)) {
       node.powerOff();
     }
 

@@ -20,6 +20,10 @@ import ha.api.job.BackupMessages.RepositoryReady;
 import ha.api.job.BackupMessages.RepositorySetup;
 import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InventoryQuery;
+import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.VolumeRequest;
+import ha.core.api.config.JobFeatures;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
 import ha.jobs.ClusterApi;
@@ -45,6 +49,14 @@ public interface LocalHandlers {
   /** The job engine. */
   interface JobCalls {
     ClusterApi as(String author);
+
+    /** Refuses a job that the servers of a demo cannot run. */
+    default void requireSupported(VolumeRequest request) throws Refusal {}
+
+    default JobAnswer start(JobRequest request, String author) throws Refusal {
+      requireSupported(request.request());
+      return JobFeatures.ALL.start(request, as(author));
+    }
 
     HostInventory inventory(InventoryQuery query) throws Refusal, IOException, InterruptedException;
   }

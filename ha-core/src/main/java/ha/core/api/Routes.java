@@ -170,7 +170,7 @@ public final class Routes {
         .redactedBy(ViewerRedaction::of);
     add(Endpoints.JOB_ACTIONS, VIEWER).byReceiver(JobCalls.class, (_, _) -> JobActionTexts.all());
     add(Endpoints.START_JOB, ADMIN)
-        .byReceiver(JobCalls.class, (s, c) -> JobFeatures.ALL.start(c.request(), s.as(c.author())))
+        .byReceiver(JobCalls.class, (s, c) -> s.start(c.request(), c.author()))
         .largeBody()
         .auditText((a, r) -> a.of("", r.request(), r.reason()).asDryRun(r.dryRun()));
     add(Endpoints.CANCEL_JOB, ADMIN)

@@ -145,6 +145,10 @@ final class SerialConsoles {
 
   private void serve(ConsoleKey key, SerialCaller caller, Response response, Callback callback)
       throws Refusal {
+    Optional<ApiError> inDemo = VmErrors.noConsole(backend.definitions().get());
+    if (inDemo.isPresent()) {
+      throw new Refusal(inDemo.get());
+    }
     ResourceId name = key.vm();
     ConfiguredVm vm =
         ConfiguredVm.named(definitions(caller.call()), name)

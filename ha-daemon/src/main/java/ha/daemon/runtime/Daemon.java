@@ -25,6 +25,7 @@ import ha.daemon.runtime.host.FormerNodeKeys;
 import ha.daemon.runtime.host.HostMonitor;
 import ha.daemon.runtime.host.HostShutdown;
 import ha.daemon.runtime.host.InstalledVersion;
+import ha.daemon.runtime.host.NodeHost;
 import ha.daemon.runtime.host.ServiceNotifier;
 import ha.daemon.runtime.host.StateDiskCheck;
 import ha.daemon.runtime.job.JobAdapter;
@@ -81,6 +82,7 @@ public final class Daemon implements AutoCloseable {
   private static final int FAILED = 1;
 
   private final NodeConfig config;
+  private final NodeHost server;
   private final ServiceNotifier systemd = new ServiceNotifier(System.getenv(), LOG::warn);
   private final HostShutdown hostShutdown;
   private final Bootstrap bootstrap;
@@ -116,9 +118,10 @@ public final class Daemon implements AutoCloseable {
 
   private volatile int exitCode = OK;
 
-  private Daemon(NodeConfig config, boolean witness)
+  private Daemon(NodeConfig config, NodeHost server, boolean witness)
       throws StartupException, IOException, LinksException {
     this.config = config;
+    this.server = server;
     hostShutdown = new HostShutdown(config);
     PrivateFiles.makeDirectory(config.stateDirectory());
     PrivateFiles.makeDirectory(config.runDirectory());
@@ -133,7 +136,7 @@ public final class Daemon implements AutoCloseable {
     LinkOverrides overrides = LinkOverrides.read(config.stateDirectory());
     addresses = ActiveLinkAddresses.at(definitions, config.node(), overrides);
     blackBox = BlackBox.open(config.stateDirectory(), store.incarnation(), InstantSource.system());
-    selfFence = new SelfFenceAdapter(config, store.incarnation(), blackBox);
+    selfFence = new SelfFenceAdapter(config, server, store.incarnation(), blackBox);
     configureWatchdogs(definitions);
     loop =
         new Loop(
@@ -149,7 +152,7 @@ public final class Daemon implements AutoCloseable {
     disk = new DiskAdapter(store, bootMarkers(), host, loop::post, this::exitAfterBug);
     new LinkCorrection(config, overrides, loop::call).schedule(tasks);
     workers = new WorkerThreads(loop::post, this::exitAfterBug);
-    agents = new AgentAdapter(config, loop, this::exitAfterBug);
+    agents = new AgentAdapter(config, server, loop, this::exitAfterBug);
     agents.configure(definitions);
     fences = new FenceAdapter(config.directory(), config.node(), store.incarnation(), loop::post);
     LocalClusterKeys keys = LocalClusterKeys.read(config, this::rekey);
@@ -158,14 +161,17 @@ public final class Daemon implements AutoCloseable {
     LinksConfig links = linksConfig(definitions, keys.ring());
     SecretCalls secrets = new SecretCalls(config.node(), keys, fences, loop::call);
     alerts = new AlertAdapter(config, definitions, failover, loop);
-    jobs = new JobAdapter(config, tasks, agents.hostView(), host, agents.attributes(), loop::call);
+    jobs =
+        new JobAdapter(
+            config, server, tasks, agents.hostView(), host, agents.attributes(), loop::call);
     agents.checkBeforeMigrations(jobs.logins());
-    hardware = new HardwareAdapter(config.node(), fences, loop, tasks);
+    hardware = new HardwareAdapter(config.node(), server, fences, loop, tasks);
     listeners = new Listeners(config, definitions, loop::call);
     List<Object> handlers = new ArrayList<>(List.of(secrets, nodeKeys.keys(), alerts, listeners));
     handlers.addAll(jobs.routeHandlers());
     localCalls =
-        new LocalCallAdapter(config, blackBox, agents::missingPrerequisites, handlers, loop);
+        new LocalCallAdapter(
+            config, server, blackBox, agents::missingPrerequisites, handlers, loop);
     fences.persistIn(config.stateDirectory(), blackBox);
     fences.configure(definitions);
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
@@ -257,9 +263,10 @@ public final class Daemon implements AutoCloseable {
   }
 
   /** Builds the daemon without starting it. With {@code witness}, it must be configured as one. */
-  public static Daemon prepare(NodeConfig config, boolean witness) throws StartupException {
+  public static Daemon prepare(NodeConfig config, NodeHost server, boolean witness)
+      throws StartupException {
     try {
-      return new Daemon(config, witness);
+      return new Daemon(config, server, witness);
     } catch (IOException | LinksException | IllegalArgumentException e) {
       throw new StartupException(String.valueOf(e.getMessage()));
     }
@@ -349,7 +356,7 @@ public final class Daemon implements AutoCloseable {
 
   private void scheduleChecks() {
     host.schedule(tasks);
-    FormerNodeKeys.here(config.node()).schedule(tasks);
+    FormerNodeKeys.on(server, config.node()).schedule(tasks);
     InstalledVersion.watch(
         tasks, version -> loop.post(new CoreEvent.AttributeSet(ApiView.INSTALLED, version)));
     tasks

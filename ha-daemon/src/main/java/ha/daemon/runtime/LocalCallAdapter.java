@@ -21,6 +21,7 @@ import ha.daemon.blackbox.BlackBox;
 import ha.daemon.runtime.host.DaemonUnit;
 import ha.daemon.runtime.host.HostCheckup;
 import ha.daemon.runtime.host.InstalledVersion;
+import ha.daemon.runtime.host.NodeHost;
 import ha.daemon.runtime.host.SharedCheckup;
 import ha.daemon.runtime.logging.RecentLog;
 import ha.daemon.runtime.loop.Loop;
@@ -73,6 +74,7 @@ final class LocalCallAdapter implements LocalHandlers.HostCalls, AutoCloseable {
    */
   LocalCallAdapter(
       NodeConfig config,
+      NodeHost host,
       BlackBox blackBox,
       Function<NodeNeeds, List<Lack>> agents,
       List<Object> otherHandlers,
@@ -81,7 +83,7 @@ final class LocalCallAdapter implements LocalHandlers.HostCalls, AutoCloseable {
     this.blackBox = blackBox;
     this.agents = agents;
     this.loop = loop;
-    this.checkup = new SharedCheckup(() -> new HostCheckup(config, loop::call).run());
+    this.checkup = new SharedCheckup(() -> new HostCheckup(config, host, loop::call).run());
     this.log = RecentLog.begin(config.stateDirectory());
     this.services =
         new NodeServices(Stream.concat(Stream.of(this), otherHandlers.stream()).toList());

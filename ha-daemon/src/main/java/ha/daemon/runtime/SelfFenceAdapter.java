@@ -1,12 +1,12 @@
 package ha.daemon.runtime;
 
 import ha.agents.command.CommandJournal;
-import ha.agents.command.CommandRunner;
 import ha.core.NodeCore;
 import ha.core.WatchdogPromise;
 import ha.core.controller.event.CoreEvent;
 import ha.core.controller.state.WatchdogReport;
 import ha.daemon.blackbox.BlackBox;
+import ha.daemon.runtime.host.NodeHost;
 import ha.daemon.runtime.loop.Loop;
 import ha.daemon.selffence.FenceDisks;
 import ha.daemon.selffence.NodeWatchdog;
@@ -22,7 +22,6 @@ import ha.model.definition.Definitions;
 import ha.model.ledger.FenceDiskAccess;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -50,16 +49,15 @@ final class SelfFenceAdapter {
       CompletableFuture.completedFuture(Optional.empty());
   private Optional<MonoTime> searchedAt = Optional.empty();
 
-  SelfFenceAdapter(NodeConfig config, Incarnation incarnation, BlackBox blackBox)
+  SelfFenceAdapter(NodeConfig config, NodeHost host, Incarnation incarnation, BlackBox blackBox)
       throws StartupException {
     node = config.node();
     this.blackBox = blackBox;
     search =
         new WatchdogSearch(
-            Path.of("/"),
+            host.root(),
             config.runDirectory(),
-            (command, deadline) ->
-                CommandRunner.system(CommandJournal.none()).run(command, deadline),
+            (command, deadline) -> host.commands(CommandJournal.none()).run(command, deadline),
             ArmedWatchdog::probe);
     watchdog = watchdog(config, search, blackBox);
     disks = new FenceDisks(node, incarnation);

@@ -13,6 +13,14 @@ public interface StorageHost extends CheckedHost {
   /** The path of {@code had-fence-peer}. */
   String fenceHandler();
 
+  /**
+   * True for a server of {@code hactl demo vms}. Unlike other nodes on loopback addresses, it
+   * shares no files or programs with its peer.
+   */
+  default boolean isSimulated() {
+    return false;
+  }
+
   /** Opens an existing block device. */
   default DiskFile open(String device, boolean writable) throws IOException {
     return LocalDiskFile.open(device, writable);

@@ -40,6 +40,14 @@ public final class SimulatedDrbd implements SimulatedTool {
     /** Whether it waits for its peer while it is not connected. */
     boolean listens;
 
+    boolean allowsTwoPrimaries;
+
+    /** Whether a Primary without its peer needs the permission of the fence-peer handler. */
+    boolean fencing;
+
+    /** Whether it has this permission. */
+    boolean peerOutdated;
+
     final SortedMap<Integer, Minor> minors = new TreeMap<>();
 
     private Resource() {}
@@ -60,6 +68,14 @@ public final class SimulatedDrbd implements SimulatedTool {
 
     public Optional<String> peerDisk() {
       return minors.values().stream().findFirst().flatMap(minor -> minor.peerDisk);
+    }
+
+    boolean needsFencing() {
+      return fencing && !connected && !peerOutdated;
+    }
+
+    boolean isSuspended() {
+      return primary && needsFencing();
     }
 
     Minor add(int volume, int number) {
@@ -284,10 +300,11 @@ public final class SimulatedDrbd implements SimulatedTool {
     String peer = name + " peer-node-id:0" + (resource.connected || drbd9 ? " conn-name:peer" : "");
     List<String> lines = new ArrayList<>();
     lines.add(
-        "resource %s role:%s suspended:no%s write-ordering:flush%s"
+        "resource %s role:%s suspended:%s%s write-ordering:flush%s"
             .formatted(
                 name,
                 role(resource.primary),
+                resource.isSuspended() ? "fencing" : "no",
                 since9(" force-io-failures:no"),
                 since9(
                     " may_promote:%s promotion_score:10102"
@@ -329,7 +346,7 @@ public final class SimulatedDrbd implements SimulatedTool {
                 minor.syncSource
                     ? "SyncSource peer-disk:Inconsistent"
                     : "Established peer-disk:" + disk)
-            .orElse("Off peer-disk:DUnknown");
+            .orElse("Off peer-disk:" + (minor.resource.peerOutdated ? "Outdated" : "DUnknown"));
     return "peer-device %s volume:%d replication:%s%s resync-suspended:no"
             .formatted(peer, volume, replication, since9(" peer-client:no"))
         + " received:0 sent:0 out-of-sync:%d pending:0 unacked:0".formatted(minor.outOfSyncKib);

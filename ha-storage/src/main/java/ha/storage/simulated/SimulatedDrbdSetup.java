@@ -133,8 +133,11 @@ public final class SimulatedDrbdSetup implements SimulatedTool {
   }
 
   private static void promote(Resource resource) throws ToolFailure {
-    if (resource.peerPrimary) {
+    if (resource.peerPrimary && !resource.allowsTwoPrimaries) {
       throw refusal("(-1) Multiple primaries not allowed by config");
+    }
+    if (!resource.primary && resource.needsFencing()) {
+      throw refusal("(-7) Refusing to be Primary while peer is not outdated");
     }
     if (!resource.minors.values().stream()
         .allMatch(minor -> minor.disk().equals(SimulatedDrbd.UP_TO_DATE))) {
@@ -162,6 +165,7 @@ public final class SimulatedDrbdSetup implements SimulatedTool {
           Optional.ofNullable(other.resources.get(name))
               .filter(found -> found.listens && resource.listens);
       resource.connected = remote.isPresent();
+      resource.peerOutdated &= !resource.connected;
       resource.peerPrimary = remote.filter(found -> found.primary).isPresent();
       resource.minors.forEach((volume, minor) -> {
         Optional<Minor> twin = remote.map(found -> found.minors.get(volume));

@@ -121,6 +121,10 @@ public final class SimulatedHost implements StorageHost {
     commands.clear();
   }
 
+  public synchronized void clearPaths() {
+    usedPaths.clear();
+  }
+
   /** The paths that callers have used in one of these ways, without a command. */
   public synchronized List<String> paths(PathUse... uses) {
     return usedPaths.stream()

@@ -36,6 +36,9 @@ public final class SimulatedDomain {
   /** The definition of a libvirt guest, with the disks that were attached since its start. */
   public String xml = "";
 
+  /** The metadata element that marks a libvirt guest during a migration. */
+  String migrationMark = "";
+
   public SimulatedDomain(int id, String name) {
     this.id = id;
     this.name = name;

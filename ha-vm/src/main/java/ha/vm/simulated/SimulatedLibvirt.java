@@ -26,6 +26,9 @@ public final class SimulatedLibvirt implements SimulatedTool {
   public record CpuModel(
       String name, String vendor, boolean usable, List<String> missingFeatures) {}
 
+  /** A word of a batch, which may have quoted parts. */
+  private static final Pattern WORD = Pattern.compile("((?:'[^']*+'|\\\\'|[^\\s'])++)");
+
   private static final String INVALID = "Requested operation is not valid: ";
 
   public final List<SimulatedDomain> domains = new ArrayList<>();
@@ -42,7 +45,9 @@ public final class SimulatedLibvirt implements SimulatedTool {
 
   @Override
   public String run(ToolCall call) throws ToolFailure {
-    return call.verb().startsWith("'") ? batch(call) : execute(call) + unlessQuiet(call, "\n");
+    return call.verb().startsWith("'")
+        ? batch(call, this)
+        : execute(call) + unlessQuiet(call, "\n");
   }
 
   private static String unlessQuiet(ToolCall call, String text) {
@@ -85,14 +90,16 @@ public final class SimulatedLibvirt implements SimulatedTool {
   }
 
   /** Only the last command determines the exit code. The errors of the others are not printed. */
-  private String batch(ToolCall call) throws ToolFailure {
+  static String batch(ToolCall call, SimulatedTool virsh) throws ToolFailure {
     StringBuilder output = new StringBuilder();
-    String[] commands = call.last().replace("'", "").split("; ", -1);
+    String[] commands = call.last().split("; ", -1);
     for (int i = 0; i < commands.length; i++) {
       List<String> words = new ArrayList<>(call.words().subList(0, call.words().size() - 1));
-      words.addAll(List.of(commands[i].split(" ", -1)));
+      ToolText.found(WORD, commands[i])
+          .map(word -> word.replace("'", "").replace('\\', '\''))
+          .forEach(words::add);
       try {
-        output.append(run(new ToolCall(words, "")));
+        output.append(virsh.run(new ToolCall(words, "")));
       } catch (ToolFailure e) {
         if (i == commands.length - 1) {
           throw e;
@@ -146,12 +153,12 @@ public final class SimulatedLibvirt implements SimulatedTool {
     };
   }
 
-  private static ToolFailure error(String... lines) {
+  static ToolFailure error(String... lines) {
     return new ToolFailure(
         1, Stream.of(lines).map(line -> "error: " + line).toArray(String[]::new));
   }
 
-  private SimulatedDomain domain(ToolCall call) throws ToolFailure {
+  SimulatedDomain domain(ToolCall call) throws ToolFailure {
     String name = call.operands().get(1);
     return domains.stream()
         .filter(domain -> domain.hasNameOrId(name) || domain.uuid.equals(name))
@@ -160,11 +167,11 @@ public final class SimulatedLibvirt implements SimulatedTool {
   }
 
   private static String row(ToolCall call, SimulatedDomain domain) {
-    if (call.has("--persistent") || (call.has("--uuid") && call.has("--name"))) {
+    if (call.has("--persistent")) {
       throw call.unknown();
     }
     if (call.has("--uuid")) {
-      return domain.uuid;
+      return call.has("--name") ? domain.uuid + " " + domain.name : domain.uuid;
     }
     return call.has("--name")
         ? domain.name

@@ -347,7 +347,7 @@ public final class SshWatch {
           // A demo shares its host, and must not change root's keys.
           if (life != null
               && !state.inMaintenance(peer.node())
-              && !peer.address().startsWith("127.")) {
+              && (host.isSimulated() || !peer.address().startsWith("127."))) {
             logins.putIfAbsent(
                 new MigrationPath(
                     own,

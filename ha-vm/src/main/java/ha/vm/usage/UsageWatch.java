@@ -25,7 +25,6 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.ledger.Position;
-import ha.model.system.OptionalFiles;
 import ha.model.system.PrivateFiles;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
@@ -266,11 +265,19 @@ public final class UsageWatch {
   private ServerCounters server() {
     List<VmSample> domains = List.copyOf(host.view().xenSamples().values());
     return domains.isEmpty()
-        ? ServerCounters.ofLinux(
-            OptionalFiles.text(Path.of("/proc/stat")).orElse(""),
-            OptionalFiles.text(Path.of("/proc/meminfo")).orElse(""),
-            Instant.now())
+        ? ServerCounters.ofLinux(textOf("/proc/stat"), textOf("/proc/meminfo"), Instant.now())
         : ServerCounters.ofXen(xen, domains);
+  }
+
+  private String textOf(String path) {
+    try {
+      return host.read(path).orElse("");
+    } catch (IOException e) {
+      return "";
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return "";
+    }
   }
 
   private void query(CoreSnapshot state) throws InterruptedException {

@@ -1,5 +1,6 @@
 package ha.cli.command.vm;
 
+import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.VmErrors;
 import ha.cli.CommandFailure;
@@ -10,6 +11,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
@@ -37,6 +39,10 @@ final class VmConsoleCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Session session = new Session(context);
+    Optional<ApiError> inDemo = VmErrors.noConsole(session.definitions());
+    if (inDemo.isPresent()) {
+      throw new CommandFailure(inDemo.get());
+    }
     awaitSettled(session, false);
     ClusterVm vm = ClusterVm.named(session, name);
     NodeName node = vm.node().orElseThrow(() -> new CommandFailure(VmErrors.notRunning(name)));

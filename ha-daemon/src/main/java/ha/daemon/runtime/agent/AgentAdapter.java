@@ -17,6 +17,7 @@ import ha.core.controller.plan.Decider;
 import ha.core.controller.plan.ForecastingDecider;
 import ha.core.controller.state.OperationNote;
 import ha.core.controller.state.OrphanedResource;
+import ha.daemon.runtime.host.NodeHost;
 import ha.daemon.runtime.loop.Loop;
 import ha.daemon.runtime.loop.WorkThread;
 import ha.fencing.watchdog.RealTimePriority;
@@ -36,7 +37,6 @@ import ha.model.snapshot.PromotionScore;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.read.AgentCatalog;
 import ha.policy.whatif.LookAhead;
-import ha.storage.host.LocalStorageHost;
 import ha.vm.ssh.SshWatch;
 import java.io.IOException;
 import java.time.Duration;
@@ -91,12 +91,13 @@ public final class AgentAdapter implements AutoCloseable {
    * @param fatal called on an unexpected exception
    * @throws IOException if the leftover operations cannot be determined
    */
-  public AgentAdapter(NodeConfig config, Loop core, Consumer<Throwable> fatal) throws IOException {
+  public AgentAdapter(NodeConfig config, NodeHost host, Loop core, Consumer<Throwable> fatal)
+      throws IOException {
     this.node = config.node();
     this.loop = core::post;
     this.requests = new WorkThread(RealTimePriority.threads("requests"), fatal);
     AgentSettings settings =
-        settings(config)
+        settings(config, host)
             .with(
                 new ClusterFacts(
                     config.node(),
@@ -110,11 +111,7 @@ public final class AgentAdapter implements AutoCloseable {
         .endLeftovers()
         .forEach(
             left -> LOG.warn("killed processes that the previous daemon left running: {}", left));
-    Agents agents =
-        config
-            .agentDirectory()
-            .map(directory -> Agents.discover(settings, directory))
-            .orElseGet(() -> Agents.discover(settings));
+    Agents agents = host.agents(settings, config.agentDirectory());
     catalog = AgentsCatalog.withoutScripts(agents);
     goodStarts = new StartForecast(agents);
     reloadable = new ReloadableParameters(agents);
@@ -127,7 +124,7 @@ public final class AgentAdapter implements AutoCloseable {
     prerequisites =
         new Prerequisites(
             need -> validations().validate(need),
-            vmChecks(settings, core),
+            vmChecks(settings, host, core),
             validating,
             loop,
             TaskScheduler.shared());
@@ -148,9 +145,11 @@ public final class AgentAdapter implements AutoCloseable {
   }
 
   /** Where this node's agents keep their files. */
-  public static AgentSettings settings(NodeConfig config) {
-    return AgentSettings.of(
-        config.runDirectory().resolve("agents"), config.stateDirectory().resolve("log"));
+  public static AgentSettings settings(NodeConfig config, NodeHost host) {
+    AgentSettings local =
+        AgentSettings.of(
+            config.runDirectory().resolve("agents"), config.stateDirectory().resolve("log"));
+    return local.withCommands(host.commands(local.journal()));
   }
 
   /** Follows a new configuration. Returns immediately. */
@@ -164,9 +163,9 @@ public final class AgentAdapter implements AutoCloseable {
     });
   }
 
-  private VmChecks vmChecks(AgentSettings settings, Loop core) {
+  private VmChecks vmChecks(AgentSettings settings, NodeHost host, Loop core) {
     return new VmChecks(
-        new LocalStorageHost(settings.commands(), "", view),
+        host.storage(settings.commands(), "", view),
         settings.runDirectory().resolve("checks"),
         need -> TypedVms.of(core.state()).record(need.parameters()).map(VmRenderer::render),
         loop);

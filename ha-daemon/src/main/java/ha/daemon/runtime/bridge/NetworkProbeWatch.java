@@ -34,6 +34,7 @@ final class NetworkProbeWatch {
   private final DaemonTasks tasks;
   private final Consumer<CoreEvent> loop;
   private final Function<String, ProbePort> ports;
+  private final boolean simulated;
   private final PeriodicTask task;
 
   // Used by the task.
@@ -45,11 +46,13 @@ final class NetworkProbeWatch {
       NodeName self,
       DaemonTasks tasks,
       Consumer<CoreEvent> loop,
-      Function<String, ProbePort> ports) {
+      Function<String, ProbePort> ports,
+      boolean simulated) {
     this.self = self;
     this.tasks = tasks;
     this.loop = loop;
     this.ports = ports;
+    this.simulated = simulated;
     this.task = tasks.onRequest("network-test", Urgency.URGENT, this::run);
   }
 
@@ -77,7 +80,10 @@ final class NetworkProbeWatch {
     }
     boolean inMaintenance =
         now.inMaintenance(self) || AttributeSet.says(node.attributes(), "maintenance", "true");
-    select(disabled || inMaintenance || sharesItsHost(node) ? Set.of() : connected(uplinks));
+    select(
+        disabled || inMaintenance || (!simulated && sharesItsHost(node))
+            ? Set.of()
+            : connected(uplinks));
     publish(exchange(networks));
     notBefore = Optional.of(tasks.now().plus(SOON.dividedBy(2)));
     if (probes.isEmpty()) {

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param acknowledges the sender has recently received a packet from the destination
  */
-record ProbeFrame(long destination, long source, boolean acknowledges) {
+public record ProbeFrame(long destination, long source, boolean acknowledges) {
   /**
    * The EtherType, and the IP and UDP headers, from 169.254.0.1 to 169.254.0.2 and port 9
    * (discard). No host may select these addresses (RFC 3927). Both directions use the same headers,

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** The port of a bridge through which a node exchanges test packets. */
-interface ProbePort extends AutoCloseable {
+public interface ProbePort extends AutoCloseable {
   long address();
 
   /** The MTU of the bridge. */

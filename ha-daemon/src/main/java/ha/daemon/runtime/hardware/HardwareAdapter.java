@@ -4,6 +4,7 @@ import ha.core.api.status.HardwareReadings;
 import ha.core.controller.state.HostProblem;
 import ha.daemon.runtime.bridge.BridgeTasks;
 import ha.daemon.runtime.fence.FenceAdapter;
+import ha.daemon.runtime.host.NodeHost;
 import ha.daemon.runtime.loop.Loop;
 import ha.fencing.device.BmcDevice;
 import ha.host.schedule.CoreSnapshot;
@@ -22,7 +23,6 @@ import ha.model.hardware.HardwareSettings;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -56,19 +56,21 @@ public final class HardwareAdapter implements AutoCloseable {
   private record Assigned(
       Term term, long revision, Map<DeviceId, BmcDevice> bmcs, boolean withParts) {}
 
-  public HardwareAdapter(NodeName self, FenceAdapter fences, Loop loop, DaemonTasks tasks) {
+  public HardwareAdapter(
+      NodeName self, NodeHost host, FenceAdapter fences, Loop loop, DaemonTasks tasks) {
     this.fences = fences;
     this.tasks = tasks;
     this.sensorTask = tasks.onRequest("sensors", Urgency.URGENT, this::pollSensors);
-    this.sensors = new SensorPolling(self, Path.of("/"), loop::post, sensorTask);
+    this.sensors = new SensorPolling(self, host.root(), loop::post, sensorTask);
     this.inventory =
         tasks.onRequest(
             "inventory",
             Urgency.URGENT,
             () -> new HardwareReadings(loop.view()).inventoryUpdates().forEach(loop::post));
     this.evacuation = new EvacuationWatch(self, loop, tasks);
-    BridgeTasks bridges = new BridgeTasks(self, tasks, loop::post);
-    new UplinkWatch(self, Path.of("/"), loop::post, tasks, LinkEvents::follow, bridges::check)
+    BridgeTasks bridges =
+        new BridgeTasks(self, host.root(), host.tools(), host.simulatedPorts(), tasks, loop::post);
+    new UplinkWatch(self, host.root(), loop::post, tasks, LinkEvents::follow, bridges::check)
         .schedule();
     tasks.onChange((_, state) -> changed(state));
     var _ =

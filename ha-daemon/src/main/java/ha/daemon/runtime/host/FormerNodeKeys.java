@@ -1,6 +1,5 @@
 package ha.daemon.runtime.host;
 
-import ha.agents.AgentSettings;
 import ha.api.DoctorFinding;
 import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.DaemonTasks;
@@ -12,7 +11,6 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
 import ha.setup.doctor.DoctorCode;
 import ha.setup.preflight.SetupCode;
-import ha.storage.host.LocalStorageHost;
 import ha.vm.ssh.MigrationKeys;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,9 +34,8 @@ public final class FormerNodeKeys {
     this.keys = keys;
   }
 
-  public static FormerNodeKeys here(NodeName self) {
-    return new FormerNodeKeys(
-        self, MigrationKeys.ofRoot(new LocalStorageHost(AgentSettings.nowhere().commands(), "")));
+  public static FormerNodeKeys on(NodeHost host, NodeName self) {
+    return new FormerNodeKeys(self, MigrationKeys.ofRoot(host.tools()));
   }
 
   public void schedule(DaemonTasks tasks) {

@@ -21,6 +21,7 @@ import ha.model.yaml.NodeConfig;
 import ha.model.yaml.YamlReader;
 import ha.setup.doctor.DoctorCode;
 import ha.setup.preflight.LiveHost;
+import ha.setup.preflight.SetupCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -36,9 +38,13 @@ import java.util.function.Function;
  *
  * @param api sends a request to this daemon
  */
-public record HostCheckup(NodeConfig config, Function<ApiCall, CompletableFuture<ApiReply>> api) {
+public record HostCheckup(
+    NodeConfig config, NodeHost host, Function<ApiCall, CompletableFuture<ApiReply>> api) {
   /** Runs programs and reads files, so it may block. */
   public ApiReply run() {
+    if (host.tools().isSimulated()) {
+      return ApiReply.ok(skipped());
+    }
     ApiReply revision = api.apply(ApiCall.to(Endpoints.CONFIG, "", "had@" + config.node())).join();
     if (!revision.succeeded()) {
       return revision;
@@ -53,10 +59,20 @@ public record HostCheckup(NodeConfig config, Function<ApiCall, CompletableFuture
                 Fix.hactl("config", "show")));
   }
 
+  private static NodeCheckup skipped() {
+    DoctorFinding finding =
+        DoctorFinding.notChecked(
+            SetupCode.CHECK_SKIPPED,
+            "the server is simulated, so its software and its settings are not checked",
+            Fix.advice("no action is needed in the demo"));
+    return new NodeCheckup(
+        Instant.now(), List.of(finding), List.of(), new TreeMap<>(), List.of(), Optional.empty());
+  }
+
   private NodeCheckup check(Definitions definitions) {
     List<DoctorFinding> findings = new ArrayList<>();
     startAtBoot(new BootCheck(Path.of("/"))).ifPresent(findings::add);
-    findings.addAll(FormerNodeKeys.here(config.node()).findings(definitions));
+    findings.addAll(FormerNodeKeys.on(host, config.node()).findings(definitions));
     Optional<Instant> console = Optional.empty();
     try {
       console = ConsoleExpiry.of(config.console());

@@ -29,6 +29,7 @@ import ha.daemon.runtime.agent.AgentAdapter;
 import ha.daemon.runtime.check.ReadinessChecks;
 import ha.daemon.runtime.host.HostMonitor;
 import ha.daemon.runtime.host.InstalledVersion;
+import ha.daemon.runtime.host.NodeHost;
 import ha.daemon.secret.BackupSetup;
 import ha.host.schedule.DaemonTasks;
 import ha.host.view.HostView;
@@ -42,12 +43,10 @@ import ha.model.definition.NodeDefinition;
 import ha.model.job.Job;
 import ha.model.yaml.NodeConfig;
 import ha.storage.host.DrbdConfigFile;
-import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageHost;
 import ha.vm.drill.RehearsalAgent;
 import ha.vm.drill.RehearsalKeeper;
 import ha.vm.host.NodeInventory;
-import ha.vm.image.ImageFiles;
 import ha.vm.image.ImageWatch;
 import ha.vm.query.VmQueries;
 import ha.vm.reboot.DepartureRisks;
@@ -79,6 +78,7 @@ public final class JobAdapter
   private final NodeConfig config;
   private final NodeName self;
   private final DaemonApi api;
+  private final NodeHost server;
   private final StorageHost host;
   private final ResticRepositories repositories;
   private final JobThreads threads;
@@ -93,19 +93,21 @@ public final class JobAdapter
 
   public JobAdapter(
       NodeConfig config,
+      NodeHost server,
       DaemonTasks tasks,
       HostView view,
       HostMonitor monitor,
       AttributeSink attributes,
       Function<ApiCall, CompletableFuture<ApiReply>> loop) {
     this.config = config;
+    this.server = server;
     self = config.node();
     api = new DaemonApi(loop, Job.DAEMON + self);
     definitions = () -> tasks.latest().definitions();
     // With the agents' journal, the next daemon kills the tools that this one leaves running.
-    Commands commands = AgentAdapter.settings(config).commands();
+    Commands commands = AgentAdapter.settings(config, server).commands();
     host =
-        new LocalStorageHost(
+        server.storage(
             commands,
             InstalledVersion.home().resolve("drbd").resolve(DrbdConfigFile.HANDLER).toString(),
             view);
@@ -119,12 +121,12 @@ public final class JobAdapter
         NodeServices.of(
             host,
             rehearsals,
-            ImageFiles.LOCAL,
+            server.images(),
             repositories,
             new BackupHost(repositories, this),
             new ChangeTracking(repositories.work().resolve("changes"), new QemuBitmaps(host)),
             new DaemonDrillHost(api, tasks));
-    threads = new JobThreads(api, new NodeSteps(JobFeatures.ALL, self, services));
+    threads = new JobThreads(api, server, new NodeSteps(JobFeatures.ALL, self, services));
     runner = new JobRunner(self, JobFeatures.ALL, tasks, threads);
     snapshots =
         new SnapshotWatch(
@@ -133,7 +135,7 @@ public final class JobAdapter
             tasks,
             attributes,
             this::reportLost);
-    new ImageWatch(self, ImageFiles.LOCAL, this::tryToStart).schedule(tasks);
+    new ImageWatch(self, server.images(), this::tryToStart).schedule(tasks);
     new FileSystemWatch(host, self, attributes, this::reportLost).schedule(tasks);
     new LockCleanup(repositories).schedule(self, tasks);
     var repairs =
@@ -154,7 +156,7 @@ public final class JobAdapter
   private RehearsalKeeper keepRehearsals(DaemonTasks tasks) {
     var agent =
         new RehearsalAgent(
-            self, AgentAdapter.settings(config), tasks::latest, () -> logins().prepare());
+            self, AgentAdapter.settings(config, server), tasks::latest, () -> logins().prepare());
     String file = config.stateDirectory().toAbsolutePath().resolve("rehearsal.json").toString();
     var keeper =
         new RehearsalKeeper(
@@ -213,10 +215,15 @@ public final class JobAdapter
   }
 
   @Override
+  public void requireSupported(VolumeRequest request) throws Refusal {
+    server.requireSupported(request);
+  }
+
+  @Override
   public HostInventory inventory(InventoryQuery query)
       throws Refusal, IOException, InterruptedException {
     try {
-      return new NodeInventory(host, ImageFiles.LOCAL)
+      return new NodeInventory(host, server.images())
           .inventory(self, addresses(), query, DaemonApi.INVENTORY_TIMEOUT);
     } catch (TimeoutException e) {
       throw new Refusal(DaemonApi.NO_INVENTORY);

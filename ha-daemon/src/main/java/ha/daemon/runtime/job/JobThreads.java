@@ -9,6 +9,7 @@ import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.JobMessages.StepReply;
 import ha.api.job.JobMessages.StepReport;
 import ha.api.job.JobMessages.StepVerdict;
+import ha.daemon.runtime.host.NodeHost;
 import ha.jobs.runtime.JobEnvironment;
 import ha.jobs.runtime.NodeSteps;
 import ha.model.backup.CronTimes;
@@ -28,11 +29,13 @@ final class JobThreads implements JobEnvironment {
   private static final Logger LOG = LoggerFactory.getLogger("had");
 
   private final DaemonApi api;
+  private final NodeHost host;
   private final NodeSteps steps;
   private final Map<Job.StepId, Thread> threads = new ConcurrentHashMap<>();
 
-  JobThreads(DaemonApi api, NodeSteps steps) {
+  JobThreads(DaemonApi api, NodeHost host, NodeSteps steps) {
     this.api = api;
+    this.host = host;
     this.steps = steps;
   }
 
@@ -49,6 +52,7 @@ final class JobThreads implements JobEnvironment {
   @Override
   public void start(JobRequest request, Consumer<JobAnswer> accepted, Consumer<ApiError> refused) {
     try {
+      host.requireSupported(request.request());
       accepted.accept(steps.types().start(request, api));
     } catch (Refusal e) {
       refused.accept(e.error());

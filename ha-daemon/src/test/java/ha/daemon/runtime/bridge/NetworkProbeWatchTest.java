@@ -52,7 +52,7 @@ class NetworkProbeWatchTest {
 
     ProbingNode(NodeName name) {
       this.name = name;
-      watch = new NetworkProbeWatch(name, daemon.tasks, this::post, _ -> this);
+      watch = new NetworkProbeWatch(name, daemon.tasks, this::post, _ -> this, false);
       daemon.tasks.onChange((_, _) -> watch.runSoon());
       UplinkReport.EMPTY
           .withUp("br0")
