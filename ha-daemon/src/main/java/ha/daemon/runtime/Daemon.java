@@ -123,12 +123,7 @@ public final class Daemon implements AutoCloseable {
     this.config = config;
     this.server = server;
     hostShutdown = new HostShutdown(config);
-    PrivateFiles.makeDirectory(config.stateDirectory());
-    PrivateFiles.makeDirectory(config.runDirectory());
-    new DuplicateMarker(config).requireAbsent();
-    Path ledger = config.stateDirectory().resolve("ledger");
-    store = LedgerStore.open(DirectoryDisk.open(ledger), InstantSource.system().instant());
-    store.notes().forEach(LOG::warn);
+    store = openLedger(config);
     bootstrap = Bootstrap.read(config, store.durable());
     Definitions definitions = bootstrap.definitions();
     bootstrap.checkName(config.node(), witness);
@@ -180,6 +175,17 @@ public final class Daemon implements AutoCloseable {
     messages =
         new MessageAdapter(links, nodeKeys, loop::post, this::onNameConflict, this::exitAfterBug);
     fences.setPeerProbe(messages.links()::awaitPacket);
+  }
+
+  private static LedgerStore openLedger(NodeConfig config) throws StartupException, IOException {
+    PrivateFiles.makeDirectory(config.stateDirectory());
+    PrivateFiles.makeDirectory(config.runDirectory());
+    new DuplicateMarker(config).requireAbsent();
+    Path ledger = config.stateDirectory().resolve("ledger");
+    LedgerStore store =
+        LedgerStore.open(DirectoryDisk.open(ledger), InstantSource.system().instant());
+    store.notes().forEach(LOG::warn);
+    return store;
   }
 
   /** Reports which stored records are from this boot, and returns the receiver of their changes. */

@@ -245,6 +245,21 @@ final class SerialConsolesTest extends ConsoleScene {
   }
 
   @Test
+  void aDemoStartsNoProcess() {
+    String yaml =
+        """
+        cluster: {name: demo, fencing: false}
+        nodes: {alice: {links: [127.0.0.1], attributes: {hactl-demo: "true"}}}
+        access: {admin: 'user:daemon'}
+        resources: {vm0: {agent: xen, with: {config: /vm.cfg}}}
+        """;
+    definitions = YamlReader.definitionsIn("test.yaml", yaml).orElseThrow();
+
+    assertThat(refusal(loggedIn(), "vm0")).contains("not-in-demo");
+    assertThat(commands).isEmpty();
+  }
+
+  @Test
   void invalidRequestsStartNoProcess() {
     Browser browser = loggedIn();
     assertThat(refusal(browser(), "vm0")).contains("console-login-required");

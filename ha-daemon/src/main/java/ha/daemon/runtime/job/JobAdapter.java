@@ -60,6 +60,7 @@ import ha.vm.usage.UsageQueries;
 import ha.vm.usage.UsageWatch;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,11 +107,8 @@ public final class JobAdapter
     definitions = () -> tasks.latest().definitions();
     // With the agents' journal, the next daemon kills the tools that this one leaves running.
     Commands commands = AgentAdapter.settings(config, server).commands();
-    host =
-        server.storage(
-            commands,
-            InstalledVersion.home().resolve("drbd").resolve(DrbdConfigFile.HANDLER).toString(),
-            view);
+    Path handler = InstalledVersion.home().resolve("drbd").resolve(DrbdConfigFile.HANDLER);
+    host = server.storage(commands, handler.toString(), view);
     repositories =
         new ResticRepositories(
             commands,
