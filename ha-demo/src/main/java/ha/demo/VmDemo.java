@@ -38,7 +38,7 @@ final class VmDemo {
   /** {@link DemoPlan} adds the addresses and the BMCs. */
   private static final String CONFIGURATION =
       """
-      cluster: {name: demo}
+      cluster: {name: demo, rehearsal: "off"}
       nodes:
         alice: {links: [127.0.1.1], attributes: {%1$s: "true"}}
         bob: {links: [127.0.1.2], attributes: {%1$s: "true"}}
@@ -122,7 +122,13 @@ final class VmDemo {
     title("1. Start two servers");
     servers.start();
     cluster.start();
-    awaitSettled("both servers are online");
+    // hactl refuses newer options until a node has reported its version.
+    cluster.await(
+        "both servers are online",
+        TIMEOUT,
+        status ->
+            isSettled(status)
+                && status.nodes().stream().allMatch(node -> node.version().isPresent()));
     event("alice and bob have formed a cluster");
   }
 
@@ -140,10 +146,18 @@ final class VmDemo {
 
   private void migrate() throws InterruptedException, DemoFailed {
     title("3. Migrate a VM live");
-    hactl("migrate web --to bob --yes");
-    awaitWrites(WEB, BOB);
-    event("web runs on bob, and its guest did not reboot");
+    migrate(WEB, BOB);
+  }
+
+  private void migrate(ResourceId vm, NodeName target) throws InterruptedException, DemoFailed {
+    Instant requested = Instant.now();
+    hactl("migrate " + vm + " --to " + target);
+    awaitWrites(vm, target);
     awaitSettled("the migration has finished");
+    if (cluster.endedOutage(ALICE, vm, requested).isPresent()) {
+      throw new DemoFailed(vm + " was restarted instead of migrated");
+    }
+    event(vm + " runs on " + target + ", and its guest did not reboot");
     say(hactl("vm list").indent(2).stripTrailing());
   }
 
@@ -160,7 +174,7 @@ final class VmDemo {
             .orElseThrow(() -> new DemoFailed("alice does not answer"));
     event(
         outage.detected().orElseThrow(() -> new DemoFailed("the loss of bob was not recorded")),
-        "alice misses the heartbeats of bob");
+        "alice has detected the loss of bob");
     event(
         outage.fenced().orElseThrow(() -> new DemoFailed("bob was not fenced")),
         "alice has fenced bob: its BMC confirms that it is off");
@@ -178,10 +192,7 @@ final class VmDemo {
         TIMEOUT,
         status -> isSettled(status) && VMS.stream().allMatch(vm -> isInSync(status, vm)));
     event("bob has rejoined, and its replicas have caught up");
-    hactl("migrate mail --to bob --yes");
-    awaitWrites(MAIL, BOB);
-    awaitSettled("the migration has finished");
-    say(hactl("vm list").indent(2).stripTrailing());
+    migrate(MAIL, BOB);
   }
 
   private void checkRecords() throws DemoFailed {
@@ -217,6 +228,7 @@ final class VmDemo {
         "\n"
             + "The guests have no screen or serial console. Backups and server maintenance need"
             + " real servers.");
+    say("The status therefore warns about backups, and also about the missing alert recipient.");
     say("Logs and configuration: " + cluster.directory().root());
     say("To stop everything: Ctrl-C here, or kill " + ProcessHandle.current().pid());
     Thread.currentThread().join();

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BlackBox implements Recorder, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BlackBox.class);
-  private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
+  private static final Path BOOT = Path.of("proc/sys/kernel/random/boot_id");
   private static final Duration BEAT_EVERY = Duration.ofSeconds(5);
   private static final Duration LAST_WORDS = Duration.ofSeconds(2);
   private static final Duration BEFORE_POWER_OFF = Duration.ofMillis(250);
@@ -82,10 +82,11 @@ public final class BlackBox implements Recorder, AutoCloseable {
    *
    * @param directory the state directory
    */
-  public static BlackBox open(Path directory, Incarnation incarnation, InstantSource wall)
+  public static BlackBox open(Path directory, Incarnation incarnation, Path root)
       throws IOException {
-    String boot = Files.isReadable(BOOT) ? Files.readString(BOOT).strip() : "";
-    return open(directory, incarnation, wall, boot, LAST_WORDS);
+    Path file = root.resolve(BOOT);
+    String boot = Files.isReadable(file) ? Files.readString(file).strip() : "";
+    return open(directory, incarnation, InstantSource.system(), boot, LAST_WORDS);
   }
 
   /**

@@ -130,7 +130,7 @@ public final class Daemon implements AutoCloseable {
     witnesses = definitions.witnesses();
     LinkOverrides overrides = LinkOverrides.read(config.stateDirectory());
     addresses = ActiveLinkAddresses.at(definitions, config.node(), overrides);
-    blackBox = BlackBox.open(config.stateDirectory(), store.incarnation(), InstantSource.system());
+    blackBox = BlackBox.open(config.stateDirectory(), store.incarnation(), server.root());
     selfFence = new SelfFenceAdapter(config, server, store.incarnation(), blackBox);
     configureWatchdogs(definitions);
     loop =

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -107,6 +108,11 @@ final class DemoServer {
           255, "ssh: connect to host " + peer.name + " port 22: No route to host");
     }
     return "";
+  }
+
+  void boot() {
+    on = true;
+    host.write("/proc/sys/kernel/random/boot_id", UUID.randomUUID() + "\n");
   }
 
   void losePower() {

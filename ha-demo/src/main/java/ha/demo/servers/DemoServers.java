@@ -37,6 +37,9 @@ public final class DemoServers implements AutoCloseable {
   /** The interval between the records of a guest. */
   private static final Duration TICK = Duration.ofMillis(100);
 
+  /** DRBD reports a dead peer only after a timeout. The writes already wait in the meantime. */
+  private static final Duration DRBD_TIMEOUT = Duration.ofMillis(1500);
+
   private static final Duration FOLLOW_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration HANDLER_TIMEOUT = Duration.ofMinutes(5);
   private static final int NOT_SIMULATED = 127;
@@ -51,6 +54,7 @@ public final class DemoServers implements AutoCloseable {
   private final Map<String, DemoGuest> guests = new LinkedHashMap<>();
 
   private final Thread clock = Thread.ofVirtual().name("guests").unstarted(this::runGuests);
+  private long ticksUntilTimeout;
 
   /**
    * Both servers are off at first.
@@ -88,10 +92,11 @@ public final class DemoServers implements AutoCloseable {
   public synchronized void setPower(NodeName node, boolean on) {
     DemoServer server = server(node);
     if (on) {
-      server.on = true;
+      server.boot();
+      publishChanges();
     } else if (server.on) {
       server.losePower();
-      publishChanges();
+      ticksUntilTimeout = DRBD_TIMEOUT.dividedBy(TICK);
     }
   }
 
@@ -139,6 +144,9 @@ public final class DemoServers implements AutoCloseable {
     running.forEach(
         (uuid, copies) -> guests.computeIfAbsent(uuid, _ -> new DemoGuest()).run(copies, TICK));
     servers.forEach(server -> server.host.clearPaths());
+    if (--ticksUntilTimeout == 0) {
+      publishChanges();
+    }
   }
 
   private List<String> answer(DemoServer server, ServerRequest request)
