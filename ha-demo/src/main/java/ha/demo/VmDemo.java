@@ -137,7 +137,7 @@ final class VmDemo {
     for (ResourceId vm : VMS) {
       NodeName server = vm.equals(MAIL) ? BOB : ALICE;
       hactl(
-          "vm create %s --image %s --disk 20G --start-on %s"
+          "vm create %s --image %s --disk 2G --start-on %s"
               .formatted(vm, DemoServers.IMAGE, server));
       awaitWrites(vm, server);
       event(vm + " runs on " + server + ", and both servers have a replica of its disk");
@@ -220,7 +220,7 @@ final class VmDemo {
     say("  export HACTL_SOCKET=" + cluster.directory().socket(ALICE));
     say("  hactl status");
     say("  hactl vm show web");
-    say("  hactl vm create test --image " + DemoServers.IMAGE + " --disk 10G");
+    say("  hactl vm create test --image " + DemoServers.IMAGE + " --disk 2G");
     say("  hactl migrate db --to bob");
     say("");
     cluster.hactl(context, ALICE, List.of("console"), context.out(), context.err());

@@ -81,6 +81,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
    * are not recorded.
    *
    * @param directory the state directory
+   * @param root the directory that contains {@code proc}
    */
   public static BlackBox open(Path directory, Incarnation incarnation, Path root)
       throws IOException {
