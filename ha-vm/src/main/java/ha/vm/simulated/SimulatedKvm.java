@@ -52,7 +52,7 @@ public final class SimulatedKvm implements SimulatedTool {
     this.events = events;
     libvirt = SimulatedLibvirt.installOn(host);
     libvirt.cpuModels.add(new SimulatedLibvirt.CpuModel("EPYC-Milan", "AMD", true, List.of()));
-    host.install(this::run, LibvirtDriver.PROGRAM);
+    host.install(this, LibvirtDriver.PROGRAM);
     host.write("/dev/kvm", "");
     host.write("/usr/bin/qemu-system-x86_64", "");
   }
