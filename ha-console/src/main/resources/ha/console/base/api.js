@@ -61,9 +61,11 @@ export function get(path, query = {}) {
  * @template {keyof Answers} P
  * @param {P} path
  * @param {object} body
+ * @param {string} [node] for a route that this node must answer
  * @returns {Promise<Answers[P]>}
  */
-export const post = (path, body) => call("POST", path, body);
+export const post = (path, body, node) =>
+  call("POST", node ? `${path}?node=${encodeURIComponent(node)}` : path, body);
 
 /** @param {keyof Answers} path */
 export const remove = (path) => call("DELETE", path);

@@ -47,7 +47,7 @@ function AlertTest() {
 /** @param {{ name: string }} props */
 function NodeResult({ name }) {
   return answered(
-    useOnce(() => post("node-alerts/test", { node: name }).finally(askAgain)),
+    useOnce(() => post("node-alerts/test", { node: name }, name).finally(askAgain)),
     ({ recipients }) =>
       recipients.length
         ? el("ul.plain", recipients.map(outcome))
