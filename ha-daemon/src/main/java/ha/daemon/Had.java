@@ -136,7 +136,7 @@ public final class Had {
       throws StartupException, InterruptedException {
     LogBuffer log = LogBuffer.replaceStandardOutput();
     try {
-      return Daemon.prepare(config, NodeHost.LOCAL, witness).serve(log::drain);
+      return Daemon.prepare(config, NodeHost.local(), witness).serve(log::drain);
     } catch (StartupException e) {
       log.drain();
       ExitReasonFile.write(config.socket(), String.valueOf(e.getMessage()));

@@ -72,7 +72,7 @@ public final class CacheTraining {
       KeyFile.create(stage.resolve("key"));
       NodeConfig config =
           NodeConfigReader.read(Files.writeString(stage.resolve("had.yaml"), NODE), _ -> {});
-      Daemon daemon = Daemon.prepare(config, NodeHost.LOCAL, false);
+      Daemon daemon = Daemon.prepare(config, NodeHost.local(), false);
       Thread.ofPlatform()
           .daemon()
           .start(() -> {

@@ -166,7 +166,7 @@ final class DemoServer {
     drbdState = drbdState();
     drbdState.stream()
         .filter(line -> !before.contains(line))
-        .forEach(line -> events.add(new ToolEvent("drbdsetup", "", line)));
+        .forEach(line -> events.add(new ToolEvent(DrbdDriver.events().getFirst(), "", line)));
     if (!mirrored.equals(host.files.contents)) {
       mirrorFiles();
     }

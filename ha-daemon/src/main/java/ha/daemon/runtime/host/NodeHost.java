@@ -16,11 +16,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The server on which a daemon manages VMs and volumes. {@code had} always uses {@link #LOCAL}. No
+ * The server on which a daemon manages VMs and volumes. {@code had} always uses {@link #local}. No
  * option or file selects another one; only {@code hactl demo vms} has its own main class.
  */
 public interface NodeHost {
-  NodeHost LOCAL = new LocalNodeHost();
+  static NodeHost local() {
+    return new LocalNodeHost();
+  }
 
   /** The directory that contains {@code proc}, {@code sys}, {@code dev} and {@code etc}. */
   Path root();
