@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -96,7 +98,7 @@ public final class EximServer implements AutoCloseable {
       """;
 
   private final Path directory;
-  private final List<Integer> ports = new ArrayList<>();
+  private final Map<Port, Integer> ports = new EnumMap<>(Port.class);
   private final Process process;
 
   /** Starts the server in an empty directory. */
@@ -110,11 +112,12 @@ public final class EximServer implements AutoCloseable {
     List<ServerSocket> reserved = new ArrayList<>();
     for (Port port : Port.values()) {
       reserved.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-      ports.add(reserved.getLast().getLocalPort());
-      text.append("P_" + port + " = " + ports.getLast() + "\n");
+      ports.put(port, reserved.getLast().getLocalPort());
+      text.append("P_" + port + " = " + ports.get(port) + "\n");
     }
     text.append(
-        "daemon_smtp_ports = " + String.join(" : ", ports.stream().map(String::valueOf).toList()));
+        "daemon_smtp_ports = "
+            + String.join(" : ", ports.values().stream().map(String::valueOf).toList()));
     text.append("\nexim_user = " + Files.getAttribute(directory, "unix:uid"));
     text.append("\nexim_group = " + Files.getAttribute(directory, "unix:gid"));
     Files.writeString(configuration(), text + "\n" + CONFIGURATION);
@@ -154,7 +157,8 @@ public final class EximServer implements AutoCloseable {
 
   private boolean listens() throws IOException {
     assertThat(process.isAlive()).as(output()).isTrue();
-    try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), ports.getLast())) {
+    try (Socket _ =
+        new Socket(InetAddress.getLoopbackAddress(), ports.getOrDefault(Port.EXPIRED, 0))) {
       return true;
     } catch (IOException e) {
       return false;
@@ -166,7 +170,7 @@ public final class EximServer implements AutoCloseable {
   }
 
   public String address(Port port) {
-    return "localhost:" + ports.get(port.ordinal());
+    return "localhost:" + ports.get(port);
   }
 
   public Path ca() {
