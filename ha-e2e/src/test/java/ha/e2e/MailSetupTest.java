@@ -37,8 +37,7 @@ class MailSetupTest {
       assertThat(exim.count()).isEqualTo(2);
       TestCluster.await(
           "the test counts", () -> cluster.hactl(other, "alerts").said().contains("ago from"));
-      try (Stream<Path> files =
-          Files.list(cluster.site().key(leader.name()).resolveSibling("secrets"))) {
+      try (Stream<Path> files = Files.list(cluster.site().password(other).resolveSibling("."))) {
         assertThat(files.filter(file -> file.toString().endsWith(".pem")))
             .singleElement()
             .satisfies(file -> assertThat(file).hasSameTextualContentAs(exim.ca()));
