@@ -9,7 +9,6 @@ import static ha.model.definition.AccessRole.VIEWER;
 
 import ha.api.job.ImageList;
 import ha.api.job.JobMessages;
-import ha.api.job.OvaMessages;
 import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package ha.vm;
 
+import ha.api.OvaMessages.OvaInterface;
+import ha.api.OvaMessages.OvaOptions;
+import ha.api.OvaMessages.OvaSummary;
+import ha.api.OvaMessages.PlannedOva;
 import ha.api.Refusal;
 import ha.api.job.JobMessages.JobAnswer;
-import ha.api.job.OvaMessages.OvaInterface;
-import ha.api.job.OvaMessages.OvaOptions;
-import ha.api.job.OvaMessages.OvaSummary;
-import ha.api.job.OvaMessages.PlannedOva;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.model.Phrases;
 import ha.model.ResourceId;

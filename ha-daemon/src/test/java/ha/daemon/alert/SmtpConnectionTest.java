@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 /** Mail servers that do not follow the protocol. */
@@ -45,9 +46,9 @@ class SmtpConnectionTest {
           try (Socket client = server.accept()) {
             while (true) {
               client.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
-              Thread.sleep(pause);
+              LockSupport.parkNanos(pause.toNanos());
             }
-          } catch (IOException | InterruptedException e) {
+          } catch (IOException e) {
             // The client has closed the connection.
           }
         },

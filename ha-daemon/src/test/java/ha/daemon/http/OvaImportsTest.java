@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import ha.api.ConsoleRoute;
 import ha.api.Endpoints;
+import ha.api.OvaMessages.OvaInterface;
+import ha.api.OvaMessages.OvaState;
+import ha.api.OvaMessages.PlannedOva;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobList;
-import ha.api.job.OvaMessages.OvaInterface;
-import ha.api.job.OvaMessages.OvaState;
-import ha.api.job.OvaMessages.PlannedOva;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;

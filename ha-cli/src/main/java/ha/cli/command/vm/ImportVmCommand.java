@@ -1,12 +1,12 @@
 package ha.cli.command.vm;
 
 import ha.api.Endpoints;
+import ha.api.OvaMessages.OvaInterface;
+import ha.api.OvaMessages.OvaOptions;
+import ha.api.OvaMessages.OvaSummary;
+import ha.api.OvaMessages.PlannedOva;
 import ha.api.Refusal;
 import ha.api.VolumeError;
-import ha.api.job.OvaMessages.OvaInterface;
-import ha.api.job.OvaMessages.OvaOptions;
-import ha.api.job.OvaMessages.OvaSummary;
-import ha.api.job.OvaMessages.PlannedOva;
 import ha.api.job.VolumeRequest;
 import ha.cli.CommandFailure;
 import ha.cli.Context;

@@ -1,6 +1,7 @@
-package ha.api.job;
+package ha.api;
 
-import ha.api.ApiError;
+import ha.api.job.CloudInitSettings;
+import ha.api.job.VolumeRequest;
 import ha.model.FixedMap;
 import ha.model.ResourceId;
 import ha.model.vm.HypervisorType;
