@@ -69,13 +69,14 @@ def boot_site(lab: StockLab) -> None:
     run_program("openssl", *request, *subject, "-keyout", key, "-out", certificate)
 
     def install(node: StockMachine) -> None:
-        # The host image has these services disabled, unlike a new installation.
+        public_key = Path(f"{layout.NODE_KEY}.pub").read_text()
+        # The host image has libvirt-guests disabled, unlike a new installation.
         node.add_packages(
             HOST_PACKAGES,
             f"""systemctl enable libvirt-guests
             echo '{NAS} {MAIL_SERVER}' >>/etc/hosts
             echo '{certificate.read_text()}' >/usr/local/share/ca-certificates/lab.crt; update-ca-certificates
-            install -d -m 700 ~root/.ssh; echo '{Path(f"{layout.NODE_KEY}.pub").read_text()}' >~root/.ssh/authorized_keys""",
+            install -d -m 700 ~root/.ssh; echo '{public_key}' >~root/.ssh/authorized_keys""",
         )
 
     lab.boot_fresh_hosts(before_boot=install)
@@ -103,11 +104,14 @@ def follow_installation(lab: StockLab) -> None:
     page = layout.RUN / PAGE.name
     page.write_text(text, encoding="utf-8")
 
+    def password(_: str) -> str:
+        return str(layout.BMC_PASSWORD)
+
     def allow_slow_hosts(_: list[str]) -> None:
         vm_tutorial.set_timing(lab, ", ".join(EMULATION))
 
     try:
-        tutorial.run(page, tutorial.Lab(terminal, allow_slow_hosts, lambda _: layout.BMC_PASSWORD, ["CODE"]))
+        tutorial.run(page, tutorial.Lab(terminal, allow_slow_hosts, password, ["CODE"]))
     except tutorial.TutorialError as error:
         raise LabError(str(error)) from None
 

@@ -125,7 +125,8 @@ def follow_page(run: Run, xen: bool) -> None:
     else:
         boot_fresh_hosts(run.lab, xen)
     create_cluster(run.lab, xen)
-    run.lab.wait("both servers are online", lambda: "2 of 2 votes" in run.lab.ask(run.lab.alice, "status")[1], TIMEOUT, 5)
+    lab = run.lab
+    lab.wait("both servers are online", lambda: "2 of 2 votes" in lab.ask(lab.alice, "status")[1], TIMEOUT, pause=5)
     follow_first_vm(run, xen=xen)
 
 

@@ -210,6 +210,7 @@ final class GeneratedRequestsTest {
       sendValid(
           Endpoints.REPORT_STEP,
           new JobMessages.StepReport(job.stepId(), new JobMessages.StepOutcome.StepReady()));
+      requireSuccess(Endpoints.JOB, "id=" + job.id(), "");
     }
 
     /** A random text is no valid hash. */
@@ -241,7 +242,11 @@ final class GeneratedRequestsTest {
     }
 
     private ApiReply sendValid(Endpoint<?, ?> endpoint, Record request) {
-      ApiReply reply = bus.answers(bus.call(ALICE, endpoint, "", Json.text(request))).getFirst();
+      return requireSuccess(endpoint, "", Json.text(request));
+    }
+
+    private ApiReply requireSuccess(Endpoint<?, ?> endpoint, String query, String body) {
+      ApiReply reply = bus.answers(bus.call(ALICE, endpoint, query, body)).getFirst();
       assertThat(reply.succeeded()).as(reply.body()).isTrue();
       succeeded.add(endpoint.path());
       return reply;
