@@ -49,7 +49,7 @@ public interface OvaMessages {
   /**
    * A network interface.
    *
-   * @param name its key under {@code networks} in the new VM
+   * @param name its key in the new VM's list of networks
    * @param network the network to which it was connected; can be empty
    */
   record OvaInterface(String name, String network, Optional<String> mac) {}

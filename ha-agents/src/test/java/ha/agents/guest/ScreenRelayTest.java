@@ -40,8 +40,8 @@ final class ScreenRelayTest {
     try (PtyProcess relay =
         PtyProcess.start(
             ScreenRelay.onTerminal(List.of("sh", "-c", script)), Map.of("PATH", "/usr/bin:/bin"))) {
-      Optional<byte[]> next;
-      while ((next = relay.read(Duration.ofSeconds(1))).isPresent()) {
+      Duration poll = Duration.ofSeconds(1);
+      for (Optional<byte[]> next = relay.read(poll); next.isPresent(); next = relay.read(poll)) {
         if (all.isEmpty() && next.get().length > 0) {
           relay.write(input.getBytes(StandardCharsets.UTF_8));
         }

@@ -182,10 +182,9 @@ final class OvaImportsTest extends ConsoleScene {
     long announced = Math.min(5L << 30, Files.getFileStore(library).getUsableSpace() / 2);
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.getURI().getPort())) {
       String head =
-          "POST /v1/ova/upload?id=%s HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n\r\nabc";
-      socket
-          .getOutputStream()
-          .write(head.formatted(id, announced).getBytes(StandardCharsets.UTF_8));
+          "POST /v1/ova/upload?id=%s HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n\r\nabc"
+              .formatted(id, announced);
+      socket.getOutputStream().write(head.getBytes(StandardCharsets.UTF_8));
       await()
           .atMost(PATIENCE)
           .until(() -> stored().stream().anyMatch(one -> one.toFile().length() == 3));

@@ -72,7 +72,7 @@ record InterfacesAdvice(FactSource source, List<OwnAddress> addresses) {
             ByteOrder.nativeOrder() == ByteOrder.BIG_ENDIAN ? Integer.reverseBytes(raw) : raw)
         .map(raw ->
             IntStream.range(0, 4)
-                .mapToObj(i -> String.valueOf(raw >> 8 * i & 0xff))
+                .mapToObj(i -> String.valueOf((raw >> (8 * i)) & 0xff))
                 .collect(Collectors.joining(".")));
   }
 
