@@ -12,9 +12,11 @@ public final class Phrases {
     return joined(things, ", ");
   }
 
-  /** {@code alice and bob}. */
+  /** {@code alice, bob and carol}. */
   public static String all(Collection<?> things) {
-    return joined(things, " and ");
+    List<?> items = List.copyOf(things);
+    int last = items.size() - 1;
+    return last < 1 ? list(items) : list(items.subList(0, last)) + " and " + items.get(last);
   }
 
   /** {@code alice or bob}. */

@@ -71,9 +71,7 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
     return switch (nodes.size()) {
       case 1 -> names + " is already a single-node cluster; this command adds a second server";
       case 2 -> names + " already form a cluster; this command adds a third server";
-      default ->
-          names.replaceAll(" and (?=.* and )", ", ")
-              + " already form a cluster; this command adds another server";
+      default -> names + " already form a cluster; this command adds another server";
     };
   }
 

@@ -61,7 +61,7 @@ class PredictedFailuresTest extends HandlerScene {
   @Test
   void withoutASuitableNodeAFailureIsPredicted() {
     assertThat(preview(ALICE, BOB, CAROL).failures())
-        .containsExactly("app cannot run on alice and bob and carol");
+        .containsExactly("app cannot run on alice, bob and carol");
   }
 
   @Test
