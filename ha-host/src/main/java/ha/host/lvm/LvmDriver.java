@@ -7,7 +7,9 @@ import ha.host.ToolText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The commands of LVM. A logical volume is given as {@code GROUP/VOLUME} or by its path. */
 public final class LvmDriver {
@@ -90,6 +92,15 @@ public final class LvmDriver {
 
   public static List<String> releaseDisk(String disk) {
     return lvm("pvremove", disk);
+  }
+
+  /** The name of the next volume group that the cluster creates: ha, ha2, and so on. */
+  public static String newGroupName(Predicate<String> isTaken) {
+    return IntStream.iterate(1, n -> n + 1)
+        .mapToObj(n -> n == 1 ? "ha" : "ha" + n)
+        .filter(isTaken.negate())
+        .findFirst()
+        .orElseThrow();
   }
 
   public static List<String> createGroup(String group, String disk, String tag) {

@@ -1,5 +1,6 @@
 package ha.setup.preflight;
 
+import ha.host.DiskSignatures;
 import ha.host.lvm.LvmDriver;
 import ha.host.lvm.LvmRow;
 import ha.setup.preflight.FactSource.ToolFailure;
@@ -9,8 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The facts and changes that make a server ready for VMs. */
 public final class HostPreparation {
@@ -130,16 +129,12 @@ public final class HostPreparation {
   public String createVolumeGroup(String disk) throws PreparationFailure {
     List<String> taken = physicalVolumes().stream().map(LvmRow::group).toList();
     String name =
-        Stream.concat(Stream.of("ha"), IntStream.iterate(2, n -> n + 1).mapToObj(n -> "ha" + n))
-            .filter(free -> !taken.contains(free) && !Files.exists(source.at("/dev/" + free)))
-            .findFirst()
-            .orElseThrow();
+        LvmDriver.newGroupName(
+            used -> taken.contains(used) || Files.exists(source.at("/dev/" + used)));
     try {
-      // lsblk reports udev's records, which may be outdated.
-      String found = source.output("wipefs", "--noheadings", "--output=TYPE", disk).strip();
+      List<String> found = source.query(DiskSignatures.of(disk));
       if (!found.isEmpty()) {
-        throw new PreparationFailure(
-            disk + " contains data (" + found.lines().findFirst().orElse("") + ")");
+        throw new PreparationFailure(disk + " contains data (" + String.join(", ", found) + ")");
       }
       List<String> create = LvmDriver.createGroup(name, disk, LvmRow.VOLUME_TAG + "setup");
       var _ = source.output(create.getFirst(), create.stream().skip(1).toArray(String[]::new));

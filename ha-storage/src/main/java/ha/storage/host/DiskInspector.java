@@ -1,6 +1,7 @@
 package ha.storage.host;
 
 import ha.api.job.HostInventory.InspectedDisk;
+import ha.host.DiskSignatures;
 import ha.host.lvm.LvmRow;
 import ha.model.Phrases;
 import java.io.IOException;
@@ -66,13 +67,7 @@ record DiskInspector(StorageTools tools) {
     } else if (device.ro()) {
       return Optional.of("is read-only");
     }
-    List<String> signatures =
-        tools
-            .query("wipefs", "--noheadings", "--output=TYPE", device.name())
-            .lines()
-            .map(String::strip)
-            .distinct()
-            .toList();
+    List<String> signatures = tools.query(DiskSignatures.of(device.name()));
     if (!signatures.isEmpty()) {
       return Optional.of("contains data (" + String.join(", ", signatures) + ")");
     }

@@ -6,6 +6,7 @@ import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InspectedDisk;
 import ha.api.job.HostInventory.VolumeGroup;
 import ha.api.job.VolumeRequest.StorageTarget;
+import ha.host.lvm.LvmDriver;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
@@ -25,8 +26,6 @@ public final class SpaceAllocator {
 
   /** LVM's default. */
   public static final long DEFAULT_EXTENT = 4 * MIB;
-
-  private static final String GROUP_NAME = "ha";
 
   /** It becomes part of a command line and of the DRBD configuration. */
   private static final Pattern DISK_PATH = Pattern.compile("/dev/[\\w/.:+@=#-]{1,250}");
@@ -93,7 +92,7 @@ public final class SpaceAllocator {
     known.forEach(
         volume -> volume.on(host.node()).ifPresent(replica -> taken.add(replica.volumeGroup())));
     long free = Math.max(0, disk.bytes() - MIB) / DEFAULT_EXTENT * DEFAULT_EXTENT;
-    String name = unused(GROUP_NAME, "", taken);
+    String name = LvmDriver.newGroupName(taken::contains);
     return new SpaceAllocator(
         host, new VolumeGroup(name, free, DEFAULT_EXTENT, true, false, new TreeMap<>()), path);
   }
@@ -152,9 +151,9 @@ public final class SpaceAllocator {
                 + "add --disk /dev/DISK to create a volume group on a blank disk"));
   }
 
-  private static String unused(String name, String separator, Set<String> taken) {
+  private static String unused(String name, Set<String> taken) {
     return IntStream.iterate(1, n -> n + 1)
-        .mapToObj(n -> n == 1 ? name : name + separator + n)
+        .mapToObj(n -> n == 1 ? name : name + "_" + n)
         .filter(candidate -> !taken.contains(candidate))
         .findFirst()
         .orElseThrow();
@@ -182,7 +181,7 @@ public final class SpaceAllocator {
   /** Takes space for a new logical volume. Only the first one creates the volume group. */
   ManagedVolume.Backing allocate(ResourceId volume, long bytes, String address) throws Refusal {
     take(bytes);
-    String name = unused(volume.value(), "_", group.logicalVolumes().keySet());
+    String name = unused(volume.value(), group.logicalVolumes().keySet());
     ManagedVolume.Backing backing =
         new ManagedVolume.Backing(
             host.node(),
