@@ -11,9 +11,16 @@ import ha.api.ProgressPage;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.model.NodeName;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -75,6 +82,22 @@ abstract class CommandTest {
 
   final Run.How run() {
     return new Run.How(daemon().socket());
+  }
+
+  /** For the parts of a command that a test calls directly. */
+  final Context contextWritingTo(OutputStream out) {
+    var stream = new PrintStream(out, true, StandardCharsets.UTF_8);
+    var pipe =
+        new Surroundings(
+            false,
+            false,
+            () -> 200,
+            () -> 0,
+            () -> ZoneOffset.UTC,
+            InstantSource.fixed(Samples.NOW));
+    Map<String, String> environment = Map.of("HACTL_SOCKET", daemon().socket().toString());
+    return new Context(
+        InputStream.nullInputStream(), stream, stream, environment, pipe, new GlobalOptions());
   }
 
   /** The received requests, without previews. */

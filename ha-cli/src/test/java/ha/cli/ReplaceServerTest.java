@@ -31,14 +31,9 @@ import ha.model.volume.VerifyState;
 import ha.model.volume.VolumeSnapshot;
 import ha.setup.SetupFailure;
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -220,19 +215,6 @@ class ReplaceServerTest extends CommandTest {
   }
 
   private ReplaceOptions init(String... options) {
-    var stream = new PrintStream(out, true, StandardCharsets.UTF_8);
-    var pipe =
-        new Surroundings(
-            false,
-            false,
-            () -> 200,
-            () -> 0,
-            () -> ZoneOffset.UTC,
-            InstantSource.fixed(Samples.NOW));
-    Map<String, String> environment = Map.of("HACTL_SOCKET", daemon().socket().toString());
-    return new ReplaceOptions(
-        new Context(
-            InputStream.nullInputStream(), stream, stream, environment, pipe, new GlobalOptions()),
-        options);
+    return new ReplaceOptions(contextWritingTo(out), options);
   }
 }

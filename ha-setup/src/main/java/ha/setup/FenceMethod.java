@@ -30,6 +30,11 @@ public enum FenceMethod {
     return Optional.of(levels.getFirst().contains(OutletQuestions.device(server)) ? OUTLETS : BMC);
   }
 
+  /** The method as a user types it. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
   /** Explains the methods, and asks for one. */
   public static FenceMethod ask(SetupQuestions questions, FenceMethod usual) throws SetupFailure {
     if (!questions.prepared()) {
@@ -41,7 +46,7 @@ public enum FenceMethod {
               "  watchdog  by its own hardware watchdog; this needs a NAS or a third computer")
           .forEach(questions.dialogue()::say);
     }
-    String answer = questions.ask("fencing", usual.name().toLowerCase(Locale.ROOT), _ -> "");
+    String answer = questions.ask("fencing", usual.word(), _ -> "");
     return valueOf(answer.toUpperCase(Locale.ROOT));
   }
 }

@@ -37,6 +37,29 @@ final class FencingOptions {
     return allowsSoftdog;
   }
 
+  /** A single server is asked only for its BMC. */
+  void checkForSingleServer() throws SetupFailure {
+    if (method != null && method != FenceMethod.BMC) {
+      throw new SetupFailure(
+          SetupCode.ANSWER_INVALID,
+          "--fencing " + method.word() + " needs two servers",
+          "omit it now, and use it when you add the second server");
+    }
+  }
+
+  /** Refuses a method other than the one that the server already has. */
+  void checkUnchanged(Definitions definitions, String server) throws SetupFailure {
+    // A pair has no fence device while its watchdogs wait for the tie-breaker.
+    FenceMethod configured = FenceMethod.of(definitions, server).orElse(FenceMethod.WATCHDOG);
+    if (method != null && method != configured) {
+      throw new SetupFailure(
+          SetupCode.ANSWER_INVALID,
+          "--fencing %s cannot change the fence devices of a running cluster"
+              .formatted(method.word()),
+          "omit --fencing; to change the devices, see docs/guides/fencing/configure.md");
+    }
+  }
+
   /** Asks for the missing choices, and refuses those that cannot work on this server. */
   JoinSettings settings(
       FirstServer server,

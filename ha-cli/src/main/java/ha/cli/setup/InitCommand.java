@@ -97,6 +97,9 @@ public final class InitCommand implements Callable<Integer> {
           "--nas needs two servers and no witness",
           single ? "omit --single, or add the NAS later" : "choose either the NAS or the witness");
     }
+    if (single) {
+      fencing.checkForSingleServer();
+    }
     Optional<NasTieBreaker> share =
         nas == null ? Optional.empty() : Optional.of(NasTieBreaker.on(nas));
     boolean extendsPair = witness || share.isPresent() || vms;
@@ -122,14 +125,16 @@ public final class InitCommand implements Callable<Integer> {
     FirstServer server = new FirstServer(questions, machine, here);
     if (single) {
       startAlone(server, cluster);
-      return vms ? protection(questions, share).finish() : ExitCode.OK;
+      return vms ? protection(questions, share).finish(ExitCode.OK) : ExitCode.OK;
     }
-    boolean needsServer =
-        !extendsPair || !cluster.inForce() || new Session(context).definitions().nodes().size() < 2;
-    return needsServer
-        ? formCluster(
-            server, cluster, fencing.settings(server, cluster, share, witness, vms), share)
-        : extend(server, share, Optional.empty());
+    if (!extendsPair
+        || !cluster.inForce()
+        || new Session(context).definitions().nodes().size() < 2) {
+      return formCluster(
+          server, cluster, fencing.settings(server, cluster, share, witness, vms), share);
+    }
+    fencing.checkUnchanged(new Session(context).definitions(), here.name());
+    return extend(server, share, Optional.empty());
   }
 
   private int formCluster(
@@ -176,7 +181,7 @@ public final class InitCommand implements Callable<Integer> {
         check.awaitBoot(untested.get());
       }
     }
-    return Math.max(tested, vms ? protection.finish() : ExitCode.OK);
+    return vms ? protection.finish(tested) : tested;
   }
 
   private VmProtection protection(SetupQuestions questions, Optional<NasTieBreaker> share) {

@@ -26,6 +26,7 @@ import ha.setup.preflight.SoftdogFence;
 import ha.setup.preflight.TieBreakerLinks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
@@ -119,19 +120,23 @@ record TieBreakerSetup(
         .toList();
   }
 
-  /** Each server's daemon knows which watchdog it has armed. */
+  /** Each server's daemon knows which watchdog it has armed. No answer may mean softdog. */
   private List<PreflightIssue> softdogs() {
-    return serversWithoutPowerLevel().stream()
-        .filter(node ->
-            new Session(context)
-                    .attempt(Endpoints.NODE_CHECKUP, new Queries.OfNode(node), NodeCheckup.TIMEOUT)
-                    .done()
-                    .stream()
-                    .flatMap(checkup -> checkup.findings().stream())
-                    .anyMatch(
-                        finding -> finding.code().equals(SetupCode.SOFTDOG_ONLY_FENCE.code())))
-        .map(node -> SoftdogFence.finding(node.value()))
-        .toList();
+    return serversWithoutPowerLevel().stream().flatMap(node -> softdog(node).stream()).toList();
+  }
+
+  private Optional<PreflightIssue> softdog(NodeName node) {
+    Optional<NodeCheckup> checkup =
+        new Session(context)
+            .attempt(Endpoints.NODE_CHECKUP, new Queries.OfNode(node), NodeCheckup.TIMEOUT)
+            .done();
+    if (checkup.isEmpty()) {
+      return Optional.of(SoftdogFence.unknown(node.value()));
+    }
+    return checkup.get().findings().stream()
+        .filter(finding -> finding.code().equals(SetupCode.SOFTDOG_ONLY_FENCE.code()))
+        .findFirst()
+        .map(_ -> SoftdogFence.finding(node.value()));
   }
 
   private void reportReady(String before) throws SetupFailure {

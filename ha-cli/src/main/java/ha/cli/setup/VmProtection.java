@@ -65,8 +65,8 @@ final class VmProtection {
     });
   }
 
-  /** Returns the exit code. */
-  int finish() throws SetupFailure {
+  /** Returns the exit code. {@code tested} is that of the test of the fence devices. */
+  int finish(int tested) throws SetupFailure {
     if (definitions().backup().isEmpty()) {
       attempt(this::backups);
     }
@@ -76,7 +76,10 @@ final class VmProtection {
     if (!hasLogin()) {
       attempt(this::consoleLogin);
     }
-    summarize();
+    summarize(tested == ExitCode.OK);
+    if (tested != ExitCode.OK) {
+      return tested;
+    }
     // This is last, because the drill powers off this server too.
     if (definitions().servers().size() == 2
         && questions.yes("drill", "Test migration and failover with a temporary VM now?", false)) {
@@ -171,7 +174,7 @@ final class VmProtection {
     }
   }
 
-  private void summarize() {
+  private void summarize(boolean passed) {
     Definitions definitions = definitions();
     List<String> missing =
         Stream.of(
@@ -182,17 +185,23 @@ final class VmProtection {
                 hasLogin() ? "" : "a console login")
             .filter(part -> !part.isEmpty())
             .toList();
-    if (missing.isEmpty()) {
-      dialogue.well("The cluster has fencing, backups, alerts and a console login");
-    } else {
-      dialogue.concern(
-          new PreflightIssue(
-              Optional.empty(),
-              PreflightIssue.Severity.WARNS,
-              "The cluster still lacks " + Phrases.all(missing),
-              "to add them, run: hactl init --vms"));
+    if (!missing.isEmpty()) {
+      warn("The cluster still lacks " + Phrases.all(missing), "to add them, run: hactl init --vms");
+    } else if (passed) {
+      dialogue.well("Fencing, backups, alerts and a console login are configured");
     }
-    dialogue.say("To create a VM, use the web console or: hactl vm create NAME --image FILE");
+    if (passed) {
+      dialogue.say("To create a VM, use the web console or: hactl vm create NAME --image FILE");
+    } else {
+      warn(
+          "A check of the cluster has failed, so a failover may not work",
+          "fix the cause shown above; then run: hactl fence test NODE --power-cycle");
+    }
+  }
+
+  private void warn(String cause, String remedy) {
+    dialogue.concern(
+        new PreflightIssue(Optional.empty(), PreflightIssue.Severity.WARNS, cause, remedy));
   }
 
   private boolean lacksTieBreaker() {

@@ -22,6 +22,14 @@ public final class SoftdogFence {
             + " sp5100_tco; or use a switched outlet");
   }
 
+  /** For a server whose daemon has not reported its watchdog. */
+  public static PreflightIssue unknown(String server) {
+    return PreflightIssue.warns(
+        SetupCode.SOFTDOG_ONLY_FENCE,
+        server + " did not answer, so it is unknown whether it has a hardware watchdog",
+        "repeat the command when 'hactl doctor' can check " + server);
+  }
+
   public static PreflightIssue refusal(PreflightIssue finding) {
     return PreflightIssue.refuses(
         SetupCode.SOFTDOG_ONLY_FENCE,

@@ -1,0 +1,132 @@
+package ha.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.api.ConsoleMessages.TokenList;
+import ha.api.Endpoints;
+import ha.api.NodeCheckup;
+import ha.cli.setup.SetupParts;
+import ha.model.ledger.Revision;
+import ha.setup.SetupFailure;
+import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SoftdogFence;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The parts of {@code hactl init --vms} that run on a pair which only watchdogs fence. */
+class VmSetupTest extends CommandTest {
+  private static final String CONFIGURATION =
+      """
+      cluster: {name: office}
+      nodes:
+        alice: {links: [10.0.0.1], fence: [watchdog]}
+        bob: {links: [10.0.0.2], fence: [watchdog]}
+        carol: {links: [10.0.0.3], kind: witness}
+      fence-devices:
+        watchdog: {agent: watchdog, auto-timeout: 15s}
+      """;
+
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+  @BeforeEach
+  void answer() {
+    daemon().on(Endpoints.CONFIG, _ -> new Revision(1, Samples.NOW, CONFIGURATION, "root", ""));
+    daemon().on(Endpoints.TOKENS, _ -> new TokenList(List.of(), false, false));
+    clusterIs(
+        Samples.cluster(
+            Samples.quorum(2),
+            Optional.of(Samples.ALICE),
+            List.of(SampleNodes.member(Samples.ALICE, 1), SampleNodes.gone(Samples.BOB)),
+            List.of(),
+            List.of(),
+            List.of()));
+  }
+
+  @Test
+  void hardwareWatchdogsAreAcceptedAndTheirLimitIsStated() throws SetupFailure {
+    checkupsReport();
+
+    init().armWatchdogs();
+
+    assertThat(output()).contains("survives only one failure at a time").doesNotContain("softdog");
+  }
+
+  @Test
+  void softdogNeedsItsOption() throws SetupFailure {
+    checkupsReport(SoftdogFence.finding("alice"));
+
+    assertThatThrownBy(init()::armWatchdogs).hasMessageContaining("only softdog fences it");
+    init("--allow-softdog").armWatchdogs();
+
+    assertThat(output()).contains("[softdog-only-fence]");
+  }
+
+  @Test
+  void aServerThatDoesNotAnswerIsNotAssumedToHaveAHardwareWatchdog() {
+    assertThatThrownBy(init()::armWatchdogs).hasMessageContaining("alice did not answer");
+  }
+
+  @Test
+  void skippedPartsAreListed() throws SetupFailure {
+    assertThat(init().finish(ExitCode.OK, "admit: bob")).isEqualTo(ExitCode.OK);
+
+    assertThat(output()).contains("still lacks backups, alerts and a console login");
+  }
+
+  @Test
+  void aFailedFenceTestIsTheLastWordAndPreventsTheDrill() throws SetupFailure {
+    assertThat(init().finish(ExitCode.FAILED, "drill: true")).isEqualTo(ExitCode.FAILED);
+
+    assertThat(output())
+        .contains("a failover may not work")
+        .doesNotContain("To create a VM", "hactl drill");
+  }
+
+  @Test
+  void anotherFenceMethodIsRefusedOnARunningPair() throws SetupFailure {
+    init("--fencing=watchdog").checkFencingOf("alice");
+
+    assertThatThrownBy(() -> init("--fencing=outlets").checkFencingOf("alice"))
+        .hasMessageContaining("cannot change the fence devices");
+  }
+
+  @Test
+  void aSingleServerRefusesAMethodThatNeedsTwo() {
+    String config = directory().resolve("had.yaml").toString();
+
+    Run run = run().hactl("init", "--single", "--fencing", "outlets", "--config", config);
+
+    assertThat(run.err()).contains("--fencing outlets needs two servers");
+    assertThat(run.code()).isNotZero();
+  }
+
+  private void checkupsReport(PreflightIssue... issues) {
+    var findings = Stream.of(issues).map(PreflightIssue::asFinding).toList();
+    daemon()
+        .on(
+            Endpoints.NODE_CHECKUP,
+            _ ->
+                new NodeCheckup(
+                    Samples.NOW,
+                    findings,
+                    List.of(),
+                    new TreeMap<>(),
+                    List.of(),
+                    Optional.empty()));
+  }
+
+  private String output() {
+    return out.toString(StandardCharsets.UTF_8);
+  }
+
+  private SetupParts init(String... options) {
+    return new SetupParts(contextWritingTo(out), options);
+  }
+}
