@@ -20,6 +20,7 @@ TIMEOUT = 180  # seconds
 DESKTOP, PHONE, HEIGHT = 1280, 390, 800
 ELEMENT = "element-6066-11e4-a52e-4f735466cecf"
 SELECT_ALL = "\ue009a\ue000"
+BACKSPACE = "\ue003"
 NOT_YET = ("no such element", "stale element reference", "element not interactable", "element click intercepted")
 OPTIONS = [
     *("--headless", "--disable-gpu", "--disable-dev-shm-usage", "--no-first-run", "--no-proxy-server"),

@@ -10,7 +10,7 @@ from typing import Protocol
 
 from stack import image_faults, layout, stock
 from stack.backup_faults import set_up_repository
-from stack.browser import chromium
+from stack.browser import BACKSPACE, chromium
 from stack.console_user import DIALOG, FILES, TOKEN, ConsoleUser, panel, require, row, url
 from stack.machine import LabError
 from stack.scenarios import STOCK, scenario
@@ -186,6 +186,33 @@ def change_cd(user: ConsoleUser) -> None:
     require(drives(user), SECOND_ISO.name)
 
 
+def vlan(user: ConsoleUser) -> None:
+    browser, host = user.browser, user.lab.nodes[find_host(user)]
+    for typed, shown, bridge in (("20", "br0 ?VLAN 20", "hb20-br0"), (BACKSPACE, "br0(?! ?VLAN)", "br0")):
+        browser.click("Change", row("lan"))
+        browser.fill("VLAN", typed)
+        user.submit("Change lan", "vlan")
+        browser.await_text("tbody tr", shown)
+        require(host.must(f"virsh domiflist {VM}"), f" {bridge} ")
+
+
+def clone(user: ConsoleUser) -> None:
+    """The clone stays stopped, so that it can be renamed."""
+    browser = user.browser
+    user.go("VMs", VM)
+    browser.click("Clone", "//*[@class='heading']")
+    browser.fill("Name of the clone", "twin")
+    browser.choose("Start the clone", "No")
+    user.submit("Create twin", "clone")
+    user.go("VMs", "twin")
+    browser.click("Rename", "//*[@class='heading']")
+    browser.fill("New name", COPY)
+    user.submit(f"Rename to {COPY}", "rename")
+    browser.await_text("tbody tr", f"{COPY} stopped")
+    remove_vm(user, COPY)
+    user.lab.together(lambda node: node.must("! lvs | grep twin"))
+
+
 def back_up(user: ConsoleUser) -> None:
     user.go("VMs", VM)
     user.browser.click("Back up now")
@@ -248,7 +275,7 @@ STEPS: dict[str, Callable[[ConsoleUser], None]] = {
     for step in (
         *(image_faults.full_library, image_faults.full_disk, image_faults.interrupted_upload),
         *(upload, create, screen, add_disk, snapshot, migrate, lose_node, change_cd, back_up, roll_back, restore),
-        *(remove, restore_removed, remove_images, image_faults.import_ova),
+        *(vlan, clone, remove, restore_removed, remove_images, image_faults.import_ova),
     )
 }
 

@@ -16,7 +16,7 @@ from stack.volume_faults import PATIENCE, is_healthy
 from stack.xen_tutorial import TIMEOUT, VM, Run, check_records
 
 PAGE = layout.PROJECT / "docs/owner/install.md"
-SCENARIOS = ("owner-guide", "no-bmc", "single-server")
+SCENARIOS = ("owner-guide", "no-bmc", "single-server", "blank-site")
 NAS = f"10.0.0.{layout.number(layout.WITNESS)}"
 MAIL_SERVER = "smtp.example.com"
 OWNER = "anna@example.com"
@@ -149,8 +149,8 @@ def await_redundancy(lab: StockLab) -> None:
     """The cluster clears the mark of an outdated replica a moment after DRBD has finished."""
 
     def is_redundant() -> bool:
-        status = lab.ask(lab.alice, "status")[1] if is_healthy(lab, VM) else ""
-        return "2 of 2 votes" in status and "outdated" not in status
+        status = lab.status() if is_healthy(lab, VM) else {}
+        return status.get("overrides") == [] and bool(status["quorum"]["votes"] == status["quorum"]["total"])
 
     lab.wait(f"{VM} can fail over", is_redundant, PATIENCE, pause=2)
 
@@ -203,6 +203,11 @@ def single_server(run: Run) -> None:
     lose_power(run)
 
 
+def blank_site(run: Run) -> None:
+    """Boots two blank hosts with ha-kvm, and a third one with a NAS and a mail server. Use it with --keep."""
+    boot_site(run.lab)
+
+
 def first_look(run: Run) -> None:
     """A pair with one VM, for lab/try."""
     run.say("booting two servers")
@@ -214,5 +219,5 @@ def first_look(run: Run) -> None:
 
 
 scenario("first-look", hosts=STOCK)(first_look)
-for name, action in zip(SCENARIOS, (owner_guide, no_bmc, single_server), strict=True):
+for name, action in zip(SCENARIOS, (owner_guide, no_bmc, single_server, blank_site), strict=True):
     scenario(name, hosts=STOCK)(action)
