@@ -5,7 +5,7 @@
   <parent>
     <groupId>ha</groupId>
     <artifactId>ha</artifactId>
-    <version>1.2.0-SNAPSHOT</version>
+    <version>1.2.0</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>ha-format</artifactId>
