@@ -7,6 +7,7 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds DRBD volumes that are promoted outside the cluster: at boot ({@code become-primary-on} in
@@ -16,7 +17,8 @@ final class DrbdPromotion {
 
   private DrbdPromotion() {}
 
-  static List<PreflightIssue> of(FactSource source, List<Primitive> resources) {
+  static List<PreflightIssue> of(
+      FactSource source, List<Primitive> resources, Set<String> skipped) {
     List<PreflightIssue> found = new ArrayList<>();
     boolean nine =
         source
@@ -26,6 +28,7 @@ final class DrbdPromotion {
     resources.stream()
         .flatMap(r -> DrbdVolumes.name(r).stream())
         .distinct()
+        .filter(volume -> !skipped.contains(volume))
         .forEach(volume -> check(source, volume, nine).ifPresent(found::add));
     return found;
   }

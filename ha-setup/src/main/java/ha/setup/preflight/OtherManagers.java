@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds other software on this host that starts, mounts or promotes cluster resources. */
@@ -92,19 +94,34 @@ public final class OtherManagers {
   private OtherManagers() {}
 
   /**
-   * Checks the local host, which can take a few seconds.
+   * Checks this host before it joins, which can take a few seconds.
    *
    * @param definitions the cluster's configuration
    */
   public static List<PreflightIssue> here(Definitions definitions) {
-    return of(FactSource.here(), definitions.primitives());
+    return beforeJoin(FactSource.here(), definitions);
+  }
+
+  /** The cluster writes the DRBD configuration of a VM's own volume only after the join. */
+  static List<PreflightIssue> beforeJoin(FactSource source, Definitions definitions) {
+    Set<String> generated =
+        definitions.vms().entrySet().stream()
+            .filter(vm -> vm.getValue().existingVolume().isEmpty())
+            .map(vm -> vm.getValue().volume(vm.getKey()).value())
+            .collect(Collectors.toSet());
+    return of(source, definitions.primitives(), generated);
   }
 
   static List<PreflightIssue> of(FactSource source, List<Primitive> resources) {
+    return of(source, resources, Set.of());
+  }
+
+  private static List<PreflightIssue> of(
+      FactSource source, List<Primitive> resources, Set<String> absentVolumes) {
     List<PreflightIssue> concerns = new ArrayList<>(units(source, resources));
     concerns.addAll(AutostartedVms.of(source, resources));
     concerns.addAll(BootMounts.of(source, resources));
-    concerns.addAll(DrbdPromotion.of(source, resources));
+    concerns.addAll(DrbdPromotion.of(source, resources, absentVolumes));
     return concerns;
   }
 

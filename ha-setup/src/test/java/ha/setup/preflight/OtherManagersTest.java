@@ -197,6 +197,19 @@ class OtherManagersTest {
   }
 
   @Test
+  void aJoiningServerNeedsOnlyTheDrbdFilesThatTheOwnerWrites() {
+    String yaml =
+        RESOURCES + "vms: {shop: {hypervisor: kvm, memory: 1GiB, disks: {root: {size: 1GiB}}}}\n";
+    var definitions = new YamlReader().lenient().read("test", yaml).definitions().orElseThrow();
+
+    assertThat(OtherManagers.beforeJoin(machine.source(), definitions))
+        .extracting(PreflightIssue::cause)
+        .singleElement()
+        .asString()
+        .startsWith("the DRBD configuration of r0 cannot be read");
+  }
+
+  @Test
   void missingUnitIsReported() throws IOException {
     machine.file("/proc/sys/kernel/hostname", "carol\n");
     units(ABSENT, "\n" + ABSENT);
