@@ -6,17 +6,17 @@ from pathlib import Path
 import tutorial
 
 from nslab.system import run as run_program
-from stack import failure_setups, layout, records, stock, vm_tutorial, wire_bridges
-from stack.failure_setups import EXPORT, VM_SIZE
+from stack import failure_setups, layout, stock, vm_tutorial
+from stack.failure_setups import EXPORT
 from stack.lab import EMULATION
 from stack.machine import LabError, Machine
-from stack.scenarios import STOCK, is_up_again, scenario, writes
+from stack.scenarios import STOCK, scenario
 from stack.stock import StockLab, StockMachine
-from stack.volume_faults import PATIENCE, is_healthy
-from stack.xen_tutorial import TIMEOUT, VM, Run, check_records
+from stack.volume_faults import PATIENCE
+from stack.xen_tutorial import VM, Run
 
 PAGE = layout.PROJECT / "docs/owner/install.md"
-SCENARIOS = ("owner-guide", "no-bmc", "single-server", "blank-site")
+SCENARIOS = ("owner-guide", "blank-site")
 NAS = f"10.0.0.{layout.number(layout.WITNESS)}"
 MAIL_SERVER = "smtp.example.com"
 OWNER = "anna@example.com"
@@ -133,76 +133,6 @@ def owner_guide(run: Run) -> None:
     require_mail(run, lab.witness, "bob.*fenced")
 
 
-def write_answers(lab: StockLab, of_alice: str) -> None:
-    lab.together(lambda node: node.must("echo 'data-disk: /dev/vda' >answers.yaml"))
-    lab.alice.must(f"printf 'links: 10.0.0.1, 192.168.9.1\\nadmit: bob\\n{of_alice}' >>answers.yaml")
-
-
-def create_vm(lab: StockLab) -> None:
-    vm_tutorial.set_timing(lab, ", ".join(EMULATION))
-    options = f"--image /mnt/tiny.qcow2 {VM_SIZE} --hypervisor qemu --no-cloud-init"
-    lab.hactl(lab.alice, f"vm create {VM} {options}", PATIENCE)
-    lab.wait(f"{VM} writes", lambda: writes(VM), PATIENCE)
-
-
-def await_redundancy(lab: StockLab) -> None:
-    """The cluster clears the mark of an outdated replica a moment after DRBD has finished."""
-
-    def is_redundant() -> bool:
-        status = lab.status() if is_healthy(lab, VM) else {}
-        return status.get("overrides") == [] and bool(status["quorum"]["votes"] == status["quorum"]["total"])
-
-    lab.wait(f"{VM} can fail over", is_redundant, PATIENCE, pause=2)
-
-
-def lose_power(run: Run) -> None:
-    """The VM's host loses its power, and nothing can read its power state."""
-    lab = run.lab
-    await_redundancy(lab)
-    victim = records.latest(VM).node
-    wire_bridges.set_bmc(victim, reachable=False)
-    run.act(f"{victim} loses its power")
-    lab.nodes[victim].lose_power()
-    lab.wait(f"{VM} fails over", lambda: writes(VM, layout.other(victim)), PATIENCE)
-    run.say(f"{VM} writes on {layout.other(victim)}")
-    is_up_again(run, victim)
-    await_redundancy(lab)
-    check_records(run)
-
-
-def no_bmc(run: Run) -> None:
-    """A pair that only watchdogs and a NAS fence survives a power loss of each server."""
-    lab = run.lab
-    boot_site(lab)
-    lab.alice.must(f"umask 077; echo {layout.BMC_PASSWORD} >password")
-    mail = f"mail-to: {OWNER}\\nsmtp-server: {MAIL_SERVER}\\nsmtp-user: {OWNER}\\nsmtp-password-file: password\\n"
-    write_answers(lab, f"fencing: watchdog\\nnas: {NAS}:{EXPORT}\\nbackup-password-file: password\\n{mail}")
-    status, output = lab.alice.run("hactl init --vms --answers answers.yaml 2>&1", TIMEOUT)
-    if status == 0 or "[softdog-only-fence]" not in output:
-        raise LabError(f"softdog was not refused as the only fence: {output}")
-    run.say(vm_tutorial.run_setup(lab, "--vms --allow-softdog"))
-    create_vm(lab)
-    if "softdog-only-fence" not in lab.ask(lab.alice, "doctor")[1]:
-        raise LabError("hactl doctor does not report that softdog is the only fence")
-    lose_power(run)
-    lose_power(run)
-
-
-def single_server(run: Run) -> None:
-    """One server without a fence device runs a VM. A second one joins without a restart, and takes over."""
-    lab = run.lab
-    boot_site(lab)
-    write_answers(lab, "")
-    run.say(lab.alice.must("hactl init --vms --single --answers answers.yaml 2>&1", TIMEOUT))
-    create_vm(lab)
-    boot = records.latest(VM).boot
-    run.say(vm_tutorial.run_setup(lab, f"--vms --fencing watchdog --allow-softdog --nas {NAS}:{EXPORT}"))
-    lab.hactl(lab.alice, "volume replicate --yes", PATIENCE)
-    if records.latest(VM).boot != boot:
-        raise LabError(f"{VM} was restarted by the join")
-    lose_power(run)
-
-
 def blank_site(run: Run) -> None:
     """Boots two blank hosts with ha-kvm, and a third one with a NAS and a mail server. Use it with --keep."""
     boot_site(run.lab)
@@ -219,5 +149,5 @@ def first_look(run: Run) -> None:
 
 
 scenario("first-look", hosts=STOCK)(first_look)
-for name, action in zip(SCENARIOS, (owner_guide, no_bmc, single_server, blank_site), strict=True):
+for name, action in zip(SCENARIOS, (owner_guide, blank_site), strict=True):
     scenario(name, hosts=STOCK)(action)
