@@ -98,6 +98,17 @@ class ApplyTest extends CommandTest {
   }
 
   @Test
+  void theDaemonLearnsFromWhichRevisionTheFileWasMade() throws IOException {
+    answer(DIFF, PlanSummary.EMPTY);
+
+    assertThat(run().hactl("apply", "--base", "12", file()).code()).isEqualTo(ExitCode.OK);
+
+    assertThat(daemon().received(ApplyRequest.class))
+        .extracting(ApplyRequest::base)
+        .containsExactly(Optional.of(12L), Optional.of(12L));
+  }
+
+  @Test
   void interruptingChangeNeedsConfirmation() throws IOException {
     answer(DIFF, RESTART);
 

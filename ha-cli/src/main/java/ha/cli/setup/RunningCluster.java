@@ -27,6 +27,7 @@ import ha.setup.preflight.SetupCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,24 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The configuration of a running cluster. Changes go through {@code hactl apply}. */
-record RunningCluster(Context context, Session session) implements ClusterYaml {
+final class RunningCluster implements ClusterYaml {
+  private final Context context;
+  private final Session session;
+  private volatile long lastRead;
+
+  RunningCluster(Context context, Session session) {
+    this.context = context;
+    this.session = session;
+  }
+
+  Context context() {
+    return context;
+  }
+
+  Session session() {
+    return session;
+  }
+
   /**
    * The configuration of the local daemon; empty if no daemon is running.
    *
@@ -94,7 +112,9 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
 
   @Override
   public String read() {
-    return session.revision(Optional.empty()).yaml();
+    Revision current = session.revision(Optional.empty());
+    lastRead = current.number();
+    return current.yaml();
   }
 
   /** The cluster can be kept at an older format although all daemons are new. */
@@ -113,8 +133,12 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
       Path file = Files.createTempFile("hactl-init", ".yaml");
       try {
         Files.writeString(file, text);
-        int code = NestedCommand.run(context, List.of("apply", file.toString(), "--reason", why));
-        if (code != ExitCode.OK) {
+        List<String> words = new ArrayList<>(List.of("apply", file.toString(), "--reason", why));
+        // Only a text from an older revision needs the warning that it reverts a change.
+        if (lastRead == session.revision(Optional.empty()).number()) {
+          words.add("--base=" + lastRead);
+        }
+        if (NestedCommand.run(context, words) != ExitCode.OK) {
           throw new SetupFailure(
               SetupCode.SETUP_CONFIG_INVALID, "the configuration was not changed", "hactl status");
         }

@@ -6,8 +6,10 @@ import ha.cli.command.support.RequestOptions;
 import ha.cli.input.DefinitionsFile;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code hactl apply}. */
@@ -22,6 +24,13 @@ public final class ApplyCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", description = "Configuration file, or - for standard input.")
   private String name = "-";
 
+  @Option(
+      names = "--base",
+      paramLabel = "REVISION",
+      description =
+          "The revision that the file was made from. It is refused if another one is current.")
+  private @Nullable Long base;
+
   @Mixin private final PreviewOptions preview = new PreviewOptions();
   @Mixin private final RemovalOptions removals = new RemovalOptions();
 
@@ -32,7 +41,7 @@ public final class ApplyCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     DefinitionsFile file = DefinitionsFile.read(name, context);
-    return new ApplyRunner(context, options, preview, Optional.empty())
+    return new ApplyRunner(context, options, preview, Optional.ofNullable(base))
         .allowing(removals)
         .run(file, options.reason());
   }
