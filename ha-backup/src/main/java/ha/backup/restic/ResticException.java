@@ -167,7 +167,13 @@ public final class ResticException extends IOException implements CodedException
               + name
               + " has changed; if that is expected, run 'hactl vm backup setup --new-host-key'";
       case ACCESS_DENIED ->
-          "access to " + name + " was denied" + why + "; check the keys and the permissions";
+          "access to "
+              + name
+              + " was denied"
+              + why
+              + (repository.directory().isPresent()
+                  ? "; check the owner of its files. A NAS may map root to another user"
+                  : "; check the keys and the permissions");
       case UNREACHABLE -> name + " is unreachable" + why + "; check the server and the network";
       case NO_REPOSITORY ->
           name

@@ -45,12 +45,12 @@ record NodesView(ClusterStatus status, boolean wide) {
         page,
         Proof.UNPROVEN,
         "fence devices of %s: it has not been verified that they control the right server; to"
-            + " verify, run: ");
+            + " verify, run on another node: ");
     untested(
         page,
         Proof.GUID,
         "fence devices of %s: the system GUID matches, but the devices have never been tested with"
-            + " a power cycle; to test them, run: ");
+            + " a power cycle; to test them, run on another node: ");
     if (wide) {
       attributes(page);
     }

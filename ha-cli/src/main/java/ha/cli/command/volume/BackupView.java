@@ -117,7 +117,8 @@ public final class BackupView {
                     backup.shortId(),
                     backup.subject().text(),
                     Sizes.rounded(backup.bytes()),
-                    Sizes.rounded(backup.addedBytes()),
+                    // restic counts its own metadata as added.
+                    Sizes.rounded(Math.min(backup.addedBytes(), backup.bytes())),
                     job.plan().snapshot().isPresent() ? " (" + consistency(backup) + ")" : "",
                     BackupDetail.fullReasonOf(job)
                         .map("; it is a full one, because "::concat)
