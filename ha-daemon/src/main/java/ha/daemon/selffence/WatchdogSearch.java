@@ -55,9 +55,11 @@ public record WatchdogSearch(Path root, Path runDirectory, Commands commands, Wa
     Map<String, String> failures = new TreeMap<>();
     Optional<Path> found = firstUsable(timeout, failures);
     if (found.isEmpty()) {
+      // The default of nowayout depends on the kernel, which may not even show it.
       CommandOutcome loaded =
           commands.run(
-              Tools.command("modprobe", "softdog"), MonoClock.SYSTEM.now().plus(MODPROBE_TIMEOUT));
+              Tools.command("modprobe", "softdog", "nowayout=0"),
+              MonoClock.SYSTEM.now().plus(MODPROBE_TIMEOUT));
       failures.put(
           "softdog", "'modprobe softdog' added no usable device" + Tools.said(loaded.output()));
       found = firstUsable(timeout, failures);

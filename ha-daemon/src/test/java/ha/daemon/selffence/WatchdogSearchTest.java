@@ -45,7 +45,8 @@ final class WatchdogSearchTest {
           if (!hasSoftdog) {
             return new CommandOutcome.NotStarted("modprobe is missing");
           }
-          add(2, "Software Watchdog", 0);
+          // As in a kernel with CONFIG_WATCHDOG_NOWAYOUT.
+          add(2, "Software Watchdog", command.arguments().contains("nowayout=0") ? 0 : 1);
           return new CommandOutcome.Exited(0, "", Duration.ZERO);
         },
         (device, _) -> {
