@@ -81,6 +81,15 @@ class VmSetupTest extends CommandTest {
   }
 
   @Test
+  void aLaterRunDoesNotHideTheProblemsOfTheCluster() throws SetupFailure {
+    clusterIs(Samples.beingFenced());
+
+    init().finish(ExitCode.OK, "admit: bob");
+
+    assertThat(output()).contains("The cluster has problems");
+  }
+
+  @Test
   void aFailedFenceTestIsTheLastWordAndPreventsTheDrill() throws SetupFailure {
     assertThat(init().finish(ExitCode.FAILED, "drill: true")).isEqualTo(ExitCode.FAILED);
 

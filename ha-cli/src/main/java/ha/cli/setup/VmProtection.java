@@ -190,7 +190,9 @@ final class VmProtection {
     } else if (passed) {
       dialogue.well("Fencing, backups, alerts and a console login are configured");
     }
-    if (passed) {
+    if (passed && !new Session(context).status().problems().isEmpty()) {
+      warn("The cluster has problems", "to see them, run: hactl status");
+    } else if (passed) {
       dialogue.say("To create a VM, use the web console or: hactl vm create NAME --image FILE");
     } else {
       warn(
