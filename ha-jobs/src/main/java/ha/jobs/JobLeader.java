@@ -82,7 +82,7 @@ public record JobLeader(JobContext context) {
         List.of(),
         step.action().skipsOfflineNode()
             ? update.finishedOn(off)
-            : update.failed(off, "the node was fenced or has shut down"),
+            : update.failed(off, "the node was fenced, or its daemon has stopped"),
         StepVerdict.ASK_AGAIN);
   }
 

@@ -39,7 +39,8 @@ final class DiskBlocks implements BlockFile {
 
   static DiskBlocks open(Path path, OpenMode mode) throws IOException {
     if (!Files.exists(path)) {
-      throw new UnusableDiskException(path + " does not exist; is the disk attached?");
+      throw new UnusableDiskException(
+          path + " does not exist; check that the disk is attached, or that its NAS is reachable");
     }
     Set<OpenOption> options =
         switch (mode) {

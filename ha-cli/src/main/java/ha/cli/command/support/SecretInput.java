@@ -34,7 +34,7 @@ public final class SecretInput {
   public static String line(Context context, Path file) {
     String text = read(context, file).strip();
     if (text.lines().count() != 1) {
-      throw unreadable(file, "it must contain exactly one line");
+      throw unreadable(file, "it must contain exactly one line, with the password or key");
     }
     return text;
   }
@@ -55,7 +55,8 @@ public final class SecretInput {
   }
 
   private static CommandFailure unreadable(Path file, String why) {
+    String name = file.toString().equals("-") ? "standard input" : file.toString();
     return new CommandFailure(
-        Kind.USAGE, CommandError.INVALID_INPUT_FILE, "cannot use " + file + ": " + why);
+        Kind.USAGE, CommandError.INVALID_INPUT_FILE, "cannot use " + name + ": " + why);
   }
 }
