@@ -23,7 +23,7 @@ class StatusIdentityTest extends CommandTest {
     assertThat(run.out())
         .doesNotContain("✔ fencing")
         .contains(
-            "not been verified that they control the right server; to verify, run on another node:"
+            "not been verified that they control the right server; run on another node:"
                 + " hactl fence test alice --power-cycle");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
   }

@@ -44,8 +44,8 @@ record NodesView(ClusterStatus status, boolean wide) {
     untested(
         page,
         Proof.UNPROVEN,
-        "fence devices of %s: it has not been verified that they control the right server; to"
-            + " verify, run on another node: ");
+        "fence devices of %s: it has not been verified that they control the right server; run"
+            + " on another node: ");
     untested(
         page,
         Proof.GUID,
