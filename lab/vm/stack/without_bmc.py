@@ -14,7 +14,7 @@ from stack.stock import StockLab, StockMachine
 from stack.volume_faults import PATIENCE, is_healthy
 from stack.xen_tutorial import TIMEOUT, VM, Run, check_records
 
-SCENARIOS = ("no-bmc", "single-server", "witness-only", "outlets")
+SCENARIOS = ("no-bmc", "single-server", "single-restore", "witness-only", "outlets")
 STRIP_AGENT = "fence-agents-apc-snmp"
 
 
@@ -93,6 +93,28 @@ def single_server(run: Run) -> None:
     lose_power(run)
 
 
+def single_restore(run: Run) -> None:
+    """A blank server restores the VM of a lost one, as the owner's guide describes."""
+    lab = run.lab
+    boot_site(lab)
+    backups = f"data-disk: /dev/vda\\nnas: {NAS}:{EXPORT}\\nbackup-password-file: password\\n"
+
+    def set_up(node: StockMachine) -> None:
+        node.must(f"umask 077; echo {layout.BMC_PASSWORD} >password; printf '{backups}' >answers.yaml")
+        run.say(node.must("hactl init --vms --single --answers answers.yaml 2>&1", TIMEOUT))
+
+    set_up(lab.alice)
+    create_vm(lab)
+    saved = records.latest(VM)
+    lab.hactl(lab.alice, "vm backup run", PATIENCE)
+    lab.alice.lose_power()
+    set_up(lab.bob)
+    run.say(lab.hactl(lab.bob, f"vm restore {VM} --yes", PATIENCE))
+    lab.wait(f"{VM} writes on bob", lambda: writes(VM, "bob"), PATIENCE)
+    if min(record.number for record in records.told(VM) if record.node == "bob") <= saved.number:
+        raise LabError(f"the restored {VM} lacks records from before its backup")
+
+
 def witness_only(run: Run) -> None:
     """One run of the setup adds the second server and a witness. Only watchdogs fence the servers."""
     lab = run.lab
@@ -143,5 +165,5 @@ def outlets(run: Run) -> None:
             snmpd.terminate()
 
 
-for name, action in zip(SCENARIOS, (no_bmc, single_server, witness_only, outlets), strict=True):
+for name, action in zip(SCENARIOS, (no_bmc, single_server, single_restore, witness_only, outlets), strict=True):
     scenario(name, hosts=STOCK)(action)
