@@ -158,6 +158,15 @@ final class DemoCluster implements AutoCloseable {
         context.surroundings());
   }
 
+  /** False also if the node does not answer. */
+  boolean hasOnlyEndedJobs(NodeName asked) {
+    return new ApiClient(directory.socket(asked), CALL)
+        .call(Endpoints.JOBS, new Queries.All())
+        .done()
+        .filter(list -> list.jobs().stream().noneMatch(job -> job.state().isActive()))
+        .isPresent();
+  }
+
   /** The first outage of a service since a moment, once it has ended. */
   Optional<Outage> endedOutage(NodeName asked, ResourceId service, Instant since) {
     Queries.OfOutages query = new Queries.OfOutages(Optional.of(service), Optional.of(since));

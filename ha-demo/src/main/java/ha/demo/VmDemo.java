@@ -10,6 +10,7 @@ import ha.demo.servers.DemoServers;
 import ha.demo.servers.RecordAuditResult;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Turns;
 import ha.model.outage.Outage;
 import ha.model.system.FileTree;
 import java.io.ByteArrayOutputStream;
@@ -135,13 +136,19 @@ final class VmDemo {
   private void createVms() throws InterruptedException, DemoFailed {
     title("2. Create three VMs");
     for (ResourceId vm : VMS) {
-      NodeName server = vm.equals(MAIL) ? BOB : ALICE;
       hactl(
-          "vm create %s --image %s --disk 2G --start-on %s"
-              .formatted(vm, DemoServers.IMAGE, server));
-      awaitWrites(vm, server);
-      event(vm + " runs on " + server + ", and both servers have a replica of its disk");
+          "vm create %s --image %s --disk 2G --start-on %s --no-wait"
+              .formatted(vm, DemoServers.IMAGE, firstServer(vm)));
     }
+    for (ResourceId vm : VMS) {
+      awaitWrites(vm, firstServer(vm));
+      event(vm + " runs on " + firstServer(vm) + ", and both servers have a replica of its disk");
+    }
+    cluster.await("the jobs have ended", TIMEOUT, _ -> cluster.hasOnlyEndedJobs(ALICE));
+  }
+
+  private static NodeName firstServer(ResourceId vm) {
+    return vm.equals(MAIL) ? BOB : ALICE;
   }
 
   private void migrate() throws InterruptedException, DemoFailed {
@@ -187,6 +194,9 @@ final class VmDemo {
   private void restorePower() throws InterruptedException, DemoFailed {
     title("5. Bring bob back");
     cluster.node(BOB).powerOn();
+    event(
+        "bob boots; it may rejoin %d s after its fence, because a slow BMC could still cut its power"
+            .formatted(Turns.LATENESS.toSeconds()));
     cluster.await(
         "the replicas are in sync",
         TIMEOUT,
