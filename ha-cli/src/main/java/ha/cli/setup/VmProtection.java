@@ -5,6 +5,7 @@ import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.model.NfsShare;
+import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.backup.RepositoryAddress;
 import ha.model.definition.Definitions;
@@ -197,8 +198,17 @@ final class VmProtection {
     } else {
       warn(
           "A check of the cluster has failed, so a failover may not work",
-          "fix the cause shown above; then run: hactl fence test NODE --power-cycle");
+          "fix the cause shown above; then run: hactl fence test " + peer() + " --power-cycle");
     }
+  }
+
+  /** The server whose power the setup offers to cycle. */
+  private NodeName peer() {
+    NodeName here = new Session(context).status().answeredBy();
+    return definitions().servers().stream()
+        .filter(node -> !node.equals(here))
+        .findFirst()
+        .orElse(here);
   }
 
   private void warn(String cause, String remedy) {

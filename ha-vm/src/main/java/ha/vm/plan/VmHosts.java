@@ -85,7 +85,10 @@ public final class VmHosts {
             : "enable virtualization in the firmware, and check that libvirtd is running";
     List<Fix> fixes = new ArrayList<>(List.of(Fix.advice(advice)));
     if (host.hypervisor() == HypervisorType.KVM) {
-      fixes.add(Fix.advice("for a slow test VM without KVM, add --hypervisor qemu"));
+      fixes.add(
+          Fix.advice(
+              "for a slow test VM without KVM, choose the hypervisor qemu (hactl: --hypervisor"
+                  + " qemu)"));
     }
     return host.facts()
         .orElseThrow(() ->
