@@ -3,9 +3,12 @@ package ha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.api.ApplyAnswer;
+import ha.api.ApplyRequest;
 import ha.api.ConsoleMessages.TokenList;
 import ha.api.Endpoints;
 import ha.api.NodeCheckup;
+import ha.api.PlanSummary;
 import ha.cli.setup.SetupParts;
 import ha.model.ledger.Revision;
 import ha.setup.SetupFailure;
@@ -16,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +73,87 @@ class VmSetupTest extends CommandTest {
   }
 
   @Test
+  void refusingSoftdogKeepsAChangeThatSomeoneElseHasMade() {
+    StoredConfiguration stored = new StoredConfiguration();
+    daemon()
+        .on(
+            Endpoints.NODE_CHECKUP,
+            _ -> {
+              stored.store(stored.yaml().replace("[10.0.0.3]", "[10.0.0.9]"));
+              return checkup(SoftdogFence.finding("alice"));
+            });
+
+    assertThatThrownBy(init()::armWatchdogs).hasMessageContaining("only softdog fences it");
+
+    assertThat(stored.revisions.get(1)).contains("agent: watchdog");
+    assertThat(stored.yaml())
+        .contains("[10.0.0.9]", "fence: [[bob-bmc]]")
+        .doesNotContain("watchdog");
+  }
+
+  @Test
+  void aStepThatWouldRevertAnotherChangeIsRefused() {
+    StoredConfiguration stored = new StoredConfiguration();
+
+    assertThatThrownBy(() ->
+            init()
+                .change(text -> {
+                  stored.store(text.replace("[10.0.0.3]", "[10.0.0.9]"));
+                  return text.replace("[10.0.0.2]", "[10.0.0.8]");
+                }))
+        .hasMessageContaining("was changed during the setup");
+
+    assertThat(stored.yaml()).contains("[10.0.0.9]", "[10.0.0.2]");
+  }
+
+  /** Makes the daemon keep what is applied. At first, no server has a watchdog level. */
+  private final class StoredConfiguration {
+    final List<String> revisions = new CopyOnWriteArrayList<>();
+
+    StoredConfiguration() {
+      store(
+          """
+          cluster: {name: office}
+          nodes:
+            alice: {links: [10.0.0.1]}
+            bob: {links: [10.0.0.2], fence: [bob-bmc]}
+            carol: {links: [10.0.0.3], kind: witness}
+          fence-devices:
+            bob-bmc: {agent: ipmi, address: 10.0.9.2, user: ha, password-file: secrets/bob-bmc}
+          """);
+      daemon()
+          .on(
+              Endpoints.CONFIG,
+              _ -> new Revision(revisions.size(), Samples.NOW, yaml(), "root", ""))
+          .on(Endpoints.APPLY, this::apply);
+    }
+
+    String yaml() {
+      return revisions.getLast();
+    }
+
+    void store(String yaml) {
+      revisions.add(yaml);
+    }
+
+    private ApplyAnswer apply(ApplyRequest request) {
+      long current = revisions.size();
+      if (!request.dryRun()) {
+        store(request.yaml());
+      }
+      return new ApplyAnswer(
+          current,
+          List.of(),
+          "-old\n+new\n",
+          PlanSummary.EMPTY,
+          Optional.empty(),
+          Optional.empty(),
+          List.of(),
+          List.of());
+    }
+  }
+
+  @Test
   void aServerThatDoesNotAnswerIsNotAssumedToHaveAHardwareWatchdog() {
     assertThatThrownBy(init()::armWatchdogs).hasMessageContaining("alice did not answer");
   }
@@ -94,7 +179,7 @@ class VmSetupTest extends CommandTest {
     assertThat(init().finish(ExitCode.FAILED, "drill: true")).isEqualTo(ExitCode.FAILED);
 
     assertThat(output())
-        .contains("a failover may not work")
+        .contains("a failover may not work", "hactl fence test bob --power-cycle")
         .doesNotContain("To create a VM", "hactl drill");
   }
 
@@ -117,18 +202,13 @@ class VmSetupTest extends CommandTest {
   }
 
   private void checkupsReport(PreflightIssue... issues) {
+    daemon().on(Endpoints.NODE_CHECKUP, _ -> checkup(issues));
+  }
+
+  private static NodeCheckup checkup(PreflightIssue... issues) {
     var findings = Stream.of(issues).map(PreflightIssue::asFinding).toList();
-    daemon()
-        .on(
-            Endpoints.NODE_CHECKUP,
-            _ ->
-                new NodeCheckup(
-                    Samples.NOW,
-                    findings,
-                    List.of(),
-                    new TreeMap<>(),
-                    List.of(),
-                    Optional.empty()));
+    return new NodeCheckup(
+        Samples.NOW, findings, List.of(), new TreeMap<>(), List.of(), Optional.empty());
   }
 
   private String output() {

@@ -12,8 +12,25 @@ import java.util.TreeMap;
 public interface ClusterYaml {
   String read() throws SetupFailure;
 
-  /** Replaces the configuration text. */
-  void write(String text, String why) throws SetupFailure;
+  /** Fails if someone else has changed the configuration since the change was made from it. */
+  void write(YamlChange change, String why) throws SetupFailure;
+
+  /** A new configuration text, and the one that it was made from. */
+  record YamlChange(String before, String after) {}
+
+  /** Makes a new configuration text from the current one. */
+  interface YamlEditor {
+    String edit(String before) throws SetupFailure;
+  }
+
+  /** Edits the current text, and writes it if that has changed it. */
+  default void change(String why, YamlEditor editor) throws SetupFailure {
+    String before = read();
+    String after = editor.edit(before);
+    if (!after.equals(before)) {
+      write(new YamlChange(before, after), why);
+    }
+  }
 
   /** False if a daemon may be too old for a key in this configuration. */
   default boolean supports(String text) {

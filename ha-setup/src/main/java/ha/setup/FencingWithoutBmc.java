@@ -2,6 +2,7 @@ package ha.setup;
 
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.setup.ClusterYaml.YamlChange;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
@@ -47,7 +48,7 @@ record FencingWithoutBmc(
   }
 
   /** The configuration with the joining server. A replaced server keeps its devices. */
-  String configuration(List<String> links, OutletQuestions outlets, Instant now)
+  YamlChange configuration(List<String> links, OutletQuestions outlets, Instant now)
       throws SetupFailure {
     String before = cluster.read();
     Definitions definitions = NodeAdmission.read(before);
@@ -55,12 +56,12 @@ record FencingWithoutBmc(
     String text =
         NodeYaml.withNode(NodeYaml.withFencing(before, false), definitions, there.name(), links);
     if (FenceMethod.of(definitions, there.name()).isPresent()) {
-      return NodeYaml.withLinks(before, there.name(), links);
+      return new YamlChange(before, NodeYaml.withLinks(before, there.name(), links));
     } else if (settings.fencing() == FenceMethod.OUTLETS) {
       text = outlets.addTo(text, here.name(), there.name());
     } else if (settings.nas().isPresent()) {
       text = settings.nas().get().addedTo(text, cluster, now);
     }
-    return NodeYaml.withFencing(text, true);
+    return new YamlChange(before, NodeYaml.withFencing(text, true));
   }
 }

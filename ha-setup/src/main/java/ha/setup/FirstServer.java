@@ -8,6 +8,7 @@ import ha.model.definition.Definitions;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import ha.model.yaml.syntax.YamlEdit;
+import ha.setup.ClusterYaml.YamlChange;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.HostFacts.OwnAddress;
 import ha.setup.preflight.PreflightIssue;
@@ -59,7 +60,8 @@ public record FirstServer(SetupQuestions questions, NewNode machine, HostFacts h
     String text = cluster.read();
     Definitions definitions = NodeAdmission.read(text);
     if (definitions.servers().size() == 1 && FenceMethod.of(definitions, here.name()).isEmpty()) {
-      cluster.write(withBmc(text, BmcNeed.REQUIRED), "the BMC of " + here.name());
+      cluster.write(
+          new YamlChange(text, withBmc(text, BmcNeed.REQUIRED)), "the BMC of " + here.name());
     }
   }
 

@@ -42,11 +42,7 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
   }
 
   public void addTo(ClusterYaml cluster, Instant now) throws SetupFailure {
-    String before = cluster.read();
-    String after = addedTo(before, cluster, now);
-    if (!after.equals(before)) {
-      cluster.write(after, "fence through the NAS");
-    }
+    cluster.change("fence through the NAS", before -> addedTo(before, cluster, now));
   }
 
   /** Creates the fence disk for the nodes in {@code before}, and returns the text that uses it. */

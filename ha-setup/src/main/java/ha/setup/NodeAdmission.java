@@ -10,6 +10,7 @@ import ha.model.vm.VmRecord;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import ha.setup.BmcProtocolChoice.ChosenProtocol;
+import ha.setup.ClusterYaml.YamlChange;
 import ha.setup.JoinMessage.AskBmc;
 import ha.setup.JoinMessage.AskTime;
 import ha.setup.JoinMessage.BmcTold;
@@ -173,11 +174,12 @@ public final class NodeAdmission {
     checks.check(
         "Each link carries full-size packets in both directions",
         () -> cluster.inForce() ? List.of(linksUntried()) : tryLinks(links));
-    String text =
+    YamlChange change =
         usesBmcs()
             ? withCheckedBmcs(links)
             : withoutBmc()
                 .configuration(links, new OutletQuestions(questions, machine), clock.instant());
+    String text = change.after();
     Definitions definitions = read(text);
     checks.check(
         "No other program manages the cluster's resources",
@@ -193,9 +195,9 @@ public final class NodeAdmission {
               there.name()
                   + " gets its vote when it is online. If this command ends before that, remove"
                   + " 'votes: 0' with: hactl config edit");
-      start(new SecondVote(there.name()).withheldIn(text));
+      start(new YamlChange(change.before(), new SecondVote(there.name()).withheldIn(text)));
     } else {
-      start(text);
+      start(change);
     }
   }
 
@@ -301,7 +303,7 @@ public final class NodeAdmission {
   }
 
   /** Checks that each side can power off the other, and returns the new configuration. */
-  private String withCheckedBmcs(List<String> links) throws SetupFailure {
+  private YamlChange withCheckedBmcs(List<String> links) throws SetupFailure {
     String secret = FirstServer.secretOf(there.name());
     BmcAccess theirs = connection.ask(new AskBmc(""), BmcTold.class, PERSON).bmc();
     while (true) {
@@ -310,12 +312,11 @@ public final class NodeAdmission {
       if (PreflightIssue.refusal(concerns).isEmpty()) {
         checks.check(here.name() + " can power off " + there.name(), () -> concerns);
         ownBmc(theirs);
+        String before = cluster.read();
         String text =
             NodeYaml.withBmc(
-                NodeYaml.withNode(cluster.read(), definitions(), there.name(), links),
-                there.name(),
-                theirs);
-        return NodeYaml.withProtocol(text, there.name(), chosen.redfish());
+                NodeYaml.withNode(before, read(before), there.name(), links), there.name(), theirs);
+        return new YamlChange(before, NodeYaml.withProtocol(text, there.name(), chosen.redfish()));
       }
       PreflightIssue refusal = PreflightIssue.refusal(concerns).get();
       String complaint = refusal.cause();
@@ -353,9 +354,9 @@ public final class NodeAdmission {
                     .fingerprint());
     if (PreflightIssue.refusal(chosen.issues()).isEmpty()
         && !chosen.redfish().equals(trial.redfish())) {
-      cluster.write(
-          NodeYaml.withProtocol(cluster.read(), here.name(), chosen.redfish()),
-          "BMC protocol of " + here.name());
+      cluster.change(
+          "BMC protocol of " + here.name(),
+          text -> NodeYaml.withProtocol(text, here.name(), chosen.redfish()));
     }
     return chosen.issues();
   }
@@ -399,14 +400,16 @@ public final class NodeAdmission {
         return;
       }
       questions.dialogue().concern(PreflightIssue.refusal(concerns).get());
-      own = again.ask();
-      machine.keep(new SetupFile(secret, own.password() + "\n"));
-      cluster.write(
-          NodeYaml.withDevice(cluster.read(), here.name(), own), "another BMC of " + here.name());
+      BmcAccess other = again.ask();
+      machine.keep(new SetupFile(secret, other.password() + "\n"));
+      cluster.change(
+          "another BMC of " + here.name(), text -> NodeYaml.withDevice(text, here.name(), other));
+      own = other;
     }
   }
 
-  private void start(String text) throws SetupFailure {
+  private void start(YamlChange change) throws SetupFailure {
+    String text = change.after();
     List<SetupFile> files = new ArrayList<>();
     files.add(new SetupFile("key", machine.read("key").orElseThrow()));
     for (String secret : NodeYaml.secrets(read(text))) {
@@ -416,7 +419,7 @@ public final class NodeAdmission {
     files.add(new SetupFile(FirstServer.DEFINITIONS, text));
     done(new Keep(files));
     exchangeKeys(cluster, there.name(), connection);
-    cluster.write(text, there.name() + " joins");
+    cluster.write(change, there.name() + " joins");
     connection.say(new StartDaemon());
     machine.startDaemon();
     connection.hear(Done.class, WORK);

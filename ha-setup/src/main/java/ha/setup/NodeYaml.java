@@ -140,6 +140,24 @@ final class NodeYaml {
     return changed;
   }
 
+  /** Removes a device, and the levels that {@link #withLevel} has added for it. */
+  static String withoutDevice(String text, DeviceId device) throws SetupFailure {
+    Definitions definitions = NodeAdmission.read(text);
+    String changed = text;
+    for (NodeName node : definitions.servers()) {
+      List<List<DeviceId>> levels = new ArrayList<>(FenceTopology.levels(definitions, node));
+      if (levels.remove(List.of(device))) {
+        changed =
+            levels.isEmpty()
+                ? without(changed, "nodes", node.value(), "fence")
+                : YamlEdit.set(changed, List.of("nodes", node.value(), "fence"), levels.toString());
+      }
+    }
+    return definitions.fenceDevices().size() == 1
+        ? without(changed, "fence-devices")
+        : without(changed, "fence-devices", device.value());
+  }
+
   static String withFencing(String text, boolean on) throws SetupFailure {
     return on
         ? without(text, "cluster", "fencing")

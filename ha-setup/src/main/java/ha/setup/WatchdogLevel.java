@@ -8,11 +8,13 @@ import ha.model.NodeName;
 import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
+import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.NodeDefinition;
 import ha.model.yaml.syntax.YamlEdit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Adds a device that relies on the watchdog as the last fencing level of each server. */
 public final class WatchdogLevel {
@@ -39,6 +41,22 @@ public final class WatchdogLevel {
         "agent: disk, nfs: \"%s\", device: %s%s"
             .formatted(
                 share, file, allowsNfs4 ? "" : ", " + NfsShare.VERSION_4_PARAMETER + ": false"));
+  }
+
+  /**
+   * Removes the watchdog devices and fence disks that {@code before} lacks, and keeps other
+   * changes.
+   */
+  public static String removeAddedSince(String before, String text) throws SetupFailure {
+    Set<DeviceId> known = NodeAdmission.read(before).fenceDevices().keySet();
+    String changed = text;
+    for (FenceDeviceDefinition device : NodeAdmission.read(text).fenceDevices().values()) {
+      if (!known.contains(device.id())
+          && (device.has(DeviceTrait.WATCHDOG) || device.has(DeviceTrait.MESSAGE_DISK))) {
+        changed = NodeYaml.withoutDevice(changed, device.id());
+      }
+    }
+    return changed;
   }
 
   private static String addTo(String text, String name, DeviceTrait kind, String keys)

@@ -4,6 +4,7 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.yaml.syntax.YamlEdit;
+import ha.setup.ClusterYaml.YamlChange;
 import ha.setup.preflight.HostComparison;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.PreflightIssue;
@@ -70,7 +71,7 @@ public record WitnessAdmission(
     NodeAdmission.exchangeKeys(cluster, name(), connection);
     // A replacement changes nothing in the configuration, so it needs no quorum.
     if (!text.equals(before)) {
-      cluster.write(text, name() + " joins as the witness");
+      cluster.write(new YamlChange(before, text), name() + " joins as the witness");
     }
     questions.dialogue().say("Starting the daemon on " + name());
     connection.ask(new JoinMessage.StartDaemon(), JoinMessage.Done.class, WORK);
@@ -86,7 +87,8 @@ public record WitnessAdmission(
     }
     try {
       cluster.write(
-          YamlEdit.of(text).orElseThrow().remove(List.of("nodes", name())).text(),
+          new YamlChange(
+              text, YamlEdit.of(text).orElseThrow().remove(List.of("nodes", name())).text()),
           name() + " did not join");
     } catch (YamlEdit.UnsafeEdit e) {
       throw new SetupFailure(

@@ -54,8 +54,9 @@ class JoinProtocolTest {
         }
 
         @Override
-        public void write(String definitions, String why) throws SetupFailure {
-          alice.keep(new SetupFile(FirstServer.DEFINITIONS, definitions));
+        public void write(YamlChange change, String why) throws SetupFailure {
+          assertThat(change.before()).isEqualTo(read());
+          alice.keep(new SetupFile(FirstServer.DEFINITIONS, change.after()));
         }
 
         @Override

@@ -149,7 +149,7 @@ final class JoinWithoutBmcTest implements ClusterYaml {
 
   private void startAloneWithAService() throws SetupFailure {
     first.prepare(BmcNeed.OPTIONAL, false);
-    write(read() + SERVICE, "");
+    alice.files.put(FirstServer.DEFINITIONS, read() + SERVICE);
     assertThat(definitions().fenceDevices()).isEmpty();
     running = true;
   }
@@ -215,8 +215,9 @@ final class JoinWithoutBmcTest implements ClusterYaml {
   }
 
   @Override
-  public void write(String text, String why) {
-    alice.files.put(FirstServer.DEFINITIONS, text);
+  public void write(YamlChange change, String why) {
+    assertThat(change.before()).isEqualTo(alice.files.get(FirstServer.DEFINITIONS));
+    alice.files.put(FirstServer.DEFINITIONS, change.after());
   }
 
   @Override

@@ -120,8 +120,9 @@ fence-devices:
   }
 
   @Override
-  public void write(String text, String why) {
-    yaml = text;
+  public void write(YamlChange change, String why) {
+    assertThat(change.before()).isEqualTo(yaml);
+    yaml = change.after();
   }
 
   @Override

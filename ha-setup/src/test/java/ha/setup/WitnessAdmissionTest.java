@@ -42,8 +42,9 @@ final class WitnessAdmissionTest {
         }
 
         @Override
-        public void write(String text, String why) {
-          yaml = text;
+        public void write(YamlChange change, String why) {
+          assertThat(change.before()).isEqualTo(yaml);
+          yaml = change.after();
           writes++;
         }
 

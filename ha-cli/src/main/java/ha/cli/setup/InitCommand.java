@@ -253,7 +253,7 @@ public final class InitCommand implements Callable<Integer> {
     SetupCheck check = new SetupCheck(context, server.questions());
     check.awaitWhole();
     if (wasAlone || replacement.mustGrantVote(name)) {
-      cluster.write(new SecondVote(name).grantedIn(cluster.read()), name + " gets its vote");
+      cluster.change(name + " gets its vote", new SecondVote(name)::grantedIn);
     }
     if (cluster.inForce() && settings.fencing() == FenceMethod.BMC) {
       server
@@ -318,8 +318,8 @@ public final class InitCommand implements Callable<Integer> {
       }
 
       @Override
-      public void write(String text, String why) throws SetupFailure {
-        machine.keep(new SetupFile(FirstServer.DEFINITIONS, text));
+      public void write(YamlChange change, String why) throws SetupFailure {
+        machine.keep(new SetupFile(FirstServer.DEFINITIONS, change.after()));
       }
 
       @Override

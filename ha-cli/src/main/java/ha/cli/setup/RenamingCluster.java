@@ -38,9 +38,9 @@ record RenamingCluster(RunningCluster cluster, NodeRename rename, Revision base,
    * Unlike {@code hactl apply}, this waits for no job. The new server is still waiting to start.
    */
   @Override
-  public void write(String text, String why) throws SetupFailure {
+  public void write(YamlChange change, String why) throws SetupFailure {
     if (recorded) {
-      admit(text);
+      admit(change.after());
       return;
     }
     ApplyAnswer answer =
@@ -50,7 +50,7 @@ record RenamingCluster(RunningCluster cluster, NodeRename rename, Revision base,
                 Endpoints.APPLY,
                 new ApplyRequest(
                     "cluster.yaml",
-                    text,
+                    change.after(),
                     false,
                     Optional.of(base.number()),
                     rename.to() + " replaces " + rename.from()));

@@ -27,7 +27,6 @@ import ha.setup.preflight.SetupCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +38,6 @@ import java.util.stream.Stream;
 final class RunningCluster implements ClusterYaml {
   private final Context context;
   private final Session session;
-  private volatile long lastRead;
 
   RunningCluster(Context context, Session session) {
     this.context = context;
@@ -112,9 +110,7 @@ final class RunningCluster implements ClusterYaml {
 
   @Override
   public String read() {
-    Revision current = session.revision(Optional.empty());
-    lastRead = current.number();
-    return current.yaml();
+    return session.revision(Optional.empty()).yaml();
   }
 
   /** The cluster can be kept at an older format although all daemons are new. */
@@ -128,16 +124,20 @@ final class RunningCluster implements ClusterYaml {
   }
 
   @Override
-  public void write(String text, String why) throws SetupFailure {
+  public void write(YamlChange change, String why) throws SetupFailure {
+    Revision base = session.revision(Optional.empty());
+    if (!base.yaml().equals(change.before())) {
+      throw new SetupFailure(
+          SetupCode.SETUP_CONFIG_INVALID,
+          "the configuration was changed during the setup, and this step would have reverted that",
+          "repeat the command");
+    }
     try {
       Path file = Files.createTempFile("hactl-init", ".yaml");
       try {
-        Files.writeString(file, text);
-        List<String> words = new ArrayList<>(List.of("apply", file.toString(), "--reason", why));
-        // Only a text from an older revision needs the warning that it reverts a change.
-        if (lastRead == session.revision(Optional.empty()).number()) {
-          words.add("--base=" + lastRead);
-        }
+        Files.writeString(file, change.after());
+        List<String> words =
+            List.of("apply", file.toString(), "--reason", why, "--base=" + base.number());
         if (NestedCommand.run(context, words) != ExitCode.OK) {
           throw new SetupFailure(
               SetupCode.SETUP_CONFIG_INVALID, "the configuration was not changed", "hactl status");

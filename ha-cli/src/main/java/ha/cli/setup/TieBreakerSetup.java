@@ -71,10 +71,7 @@ record TieBreakerSetup(
   void armWatchdogs() throws SetupFailure {
     dialogue.well("The witness is online");
     String before = cluster.read();
-    String text = WatchdogLevel.addTo(before);
-    if (!text.equals(before)) {
-      cluster.write(text, "fence by watchdog");
-    }
+    cluster.change("fence by watchdog", WatchdogLevel::addTo);
     if (!await(
         "the servers have armed their watchdogs",
         status -> unarmed(status, DeviceTrait.WATCHDOG).isEmpty())) {
@@ -143,9 +140,9 @@ record TieBreakerSetup(
     // A daemon falls back to softdog if the hardware watchdog turns out to be unusable.
     List<PreflightIssue> softdogs = softdogs();
     if (!softdogs.isEmpty() && !allowsSoftdog) {
-      if (!before.equals(cluster.read())) {
-        cluster.write(before, "softdog was not accepted as the only fence");
-      }
+      cluster.change(
+          "softdog was not accepted as the only fence",
+          text -> WatchdogLevel.removeAddedSince(before, text));
       throw new SetupFailure(SoftdogFence.refusal(softdogs.getFirst()));
     }
     softdogs.forEach(dialogue::concern);

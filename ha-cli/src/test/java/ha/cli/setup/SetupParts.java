@@ -2,6 +2,7 @@ package ha.cli.setup;
 
 import ha.cli.Context;
 import ha.cli.Session;
+import ha.setup.ClusterYaml;
 import ha.setup.SetupFailure;
 import ha.setup.SetupQuestions;
 import java.util.Optional;
@@ -24,6 +25,10 @@ public final class SetupParts {
             new RunningCluster(context, new Session(context)),
             fencing.allowsSoftdog())
         .armWatchdogs();
+  }
+
+  public void change(ClusterYaml.YamlEditor editor) throws SetupFailure {
+    new RunningCluster(context, new Session(context)).change("test", editor);
   }
 
   public int finish(int tested, String answers) throws SetupFailure {
