@@ -4,7 +4,7 @@
 
   <groupId>ha</groupId>
   <artifactId>ha</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>ha</name>
   <description>High-availability cluster resource manager</description>

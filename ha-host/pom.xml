@@ -4,7 +4,7 @@
   <parent>
     <groupId>ha</groupId>
     <artifactId>ha</artifactId>
-    <version>1.2.0</version>
+    <version>2.0.0-SNAPSHOT</version>
   </parent>
   <artifactId>ha-host</artifactId>
   <name>ha-host</name>

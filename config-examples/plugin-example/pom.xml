@@ -14,6 +14,6 @@
 
   <dependencies>
     <!-- The daemon provides this library, so the plugin does not include it. -->
-    <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId><version>1.2.0</version><scope>provided</scope></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId><version>2.0.0-SNAPSHOT</version><scope>provided</scope></dependency>
   </dependencies>
 </project>

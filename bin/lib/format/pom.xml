@@ -5,7 +5,7 @@
   <parent>
     <groupId>ha</groupId>
     <artifactId>ha</artifactId>
-    <version>1.2.0</version>
+    <version>2.0.0-SNAPSHOT</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>ha-format</artifactId>
