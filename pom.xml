@@ -18,7 +18,7 @@
   <!-- Maven builds 1.5 modules per CPU at a time (.mvn/maven.config), because many tests mostly wait. -->
   <modules>
     <module>ha-picocli</module>
-    <module>ha-testing</module>
+    <module>testing/ha-testing</module>
     <module>ha-model</module>
     <module>ha-posix</module>
     <module>ha-host</module>
@@ -39,11 +39,11 @@
     <module>ha-cli</module>
     <module>ha-demo</module>
     <module>ha-manual</module>
-    <module>ha-simulation</module>
-    <module>ha-e2e</module>
-    <module>ha-specs</module>
+    <module>testing/ha-simulation</module>
+    <module>testing/ha-e2e</module>
+    <module>testing/ha-specs</module>
     <module>packaging</module>
-    <module>ha-checks</module>
+    <module>testing/ha-checks</module>
   </modules>
 
   <properties>
@@ -372,7 +372,7 @@
       <!-- Used by bin/bench. -->
       <id>benchmarks</id>
       <modules>
-        <module>ha-benchmarks</module>
+        <module>testing/ha-benchmarks</module>
       </modules>
     </profile>
   </profiles>

@@ -23,7 +23,7 @@ warn_about_changes() {
 fresh_checkout() {
   cd -- "$original" || exit
   if ((EUID != 0)); then
-    rm -rf ha-*/target/{jacoco.exec,surefire-reports}
+    rm -rf {,testing/}ha-*/target/{jacoco.exec,surefire-reports}
     return
   fi
   local clone corpus=${HA_SCHEDULER_CORPUS:-$original/../shared/scheduler}
@@ -44,7 +44,7 @@ fresh_checkout() {
 
 # With the jars in the local Maven repository, each module can be tested without the modules that it depends on.
 finish_build() {
-  as_user mvn -B -ntp -q -DskipTests "$no_rebuild" -pl '!packaging,!ha-checks,!ha-e2e,!ha-specs' install
+  as_user mvn -B -ntp -q -DskipTests "$no_rebuild" -pl '!packaging,!:ha-checks,!:ha-e2e,!:ha-specs' install
   as_user sh -c 'mkdir -p target && touch target/built'
 }
 
@@ -80,8 +80,8 @@ join_by() {
 modules_except() {
   local -a modules=()
   local tests
-  for tests in ha-*/src/test/java; do
-    [[ " $* " == *" ${tests%%/*} "* ]] || modules+=("${tests%%/*}")
+  for tests in {,testing/}ha-*/src/test/java; do
+    [[ " $* " == *" ${tests%/src/*} "* ]] || modules+=("${tests%/src/*}")
   done
   join_by , "${modules[@]}"
 }
