@@ -186,6 +186,15 @@ public enum ConsoleRoute {
     this.purpose = purpose;
   }
 
+  /**
+   * Checks a raw query string.
+   *
+   * @throws IllegalArgumentException as {@link QueryString#read} does
+   */
+  public void checkQuery(String raw) {
+    var _ = QueryString.read(raw, query);
+  }
+
   /** The route of a request line. */
   public static Optional<ConsoleRoute> find(String method, String path) {
     return Stream.of(values())

@@ -1,7 +1,7 @@
 package ha.api;
 
 import ha.model.json.Json;
-import ha.model.json.QuickJson;
+import ha.model.json.RequestShape;
 import java.lang.reflect.RecordComponent;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -19,12 +19,10 @@ public final class QueryString {
 
   /** {@code query}'s components that are set, joined by {@code &}; empty if none is. */
   public static String of(Record query) {
-    Map<?, ?> values =
-        QuickJson.parts(query)
-            .orElseThrow(() -> new IllegalStateException(query + " is no plain record"));
+    Map<?, ?> values = Json.read(Json.bytes(query), Map.class);
     List<String> parts = new ArrayList<>();
     values.forEach((name, value) -> {
-      if (!(value instanceof Optional<?>)) {
+      if (value != null) {
         parts.add(name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8));
       }
     });
@@ -34,8 +32,8 @@ public final class QueryString {
   /**
    * Reads the raw (still encoded) query string; empty for none.
    *
-   * @throws IllegalArgumentException if a parameter is unknown, missing, not of its type or out of
-   *     bounds
+   * @throws IllegalArgumentException if a parameter is unknown, repeated, missing, not of its type
+   *     or out of bounds
    */
   public static <Q extends Record> Q read(String raw, Class<Q> type) {
     List<String> known =
@@ -45,13 +43,16 @@ public final class QueryString {
       int equals = part.indexOf('=');
       String name = decode(equals < 0 ? part : part.substring(0, equals));
       if (!known.contains(name)) {
-        throw new IllegalArgumentException(
-            "unknown query parameter '"
-                + name
-                + "'; valid parameters: "
-                + String.join(", ", known));
+        throw RequestShape.unknown("query parameter '" + name + "'", name, known);
+      } else if (values.put(name, equals < 0 ? "" : decode(part.substring(equals + 1))) != null) {
+        throw new IllegalArgumentException("query parameter '" + name + "' is given twice");
       }
-      values.put(name, equals < 0 ? "" : decode(part.substring(equals + 1)));
+    }
+    for (RecordComponent parameter : type.getRecordComponents()) {
+      if (parameter.getType() != Optional.class && !values.containsKey(parameter.getName())) {
+        throw new IllegalArgumentException(
+            "the required query parameter '" + parameter.getName() + "' is missing");
+      }
     }
     return RequestLimits.read(Json.bytes(values), type);
   }

@@ -1,6 +1,7 @@
 package ha.api;
 
 import ha.model.json.Json;
+import ha.model.json.RequestShape;
 import ha.model.limit.Bounds;
 import ha.model.limit.FieldBounds;
 import ha.model.limit.LimitExceededException;
@@ -69,5 +70,17 @@ public final class RequestLimits {
     T request = ApiJson.read(json, type);
     FIELDS.check(request);
     return request;
+  }
+
+  /**
+   * Decodes a request that a client has sent to this node. Unlike {@link #read}, which also gets
+   * the requests of daemons of other versions, it accepts only what the OpenAPI description allows.
+   * An empty body has no fields.
+   */
+  public static <T> T readFromClient(byte[] body, Class<T> type) {
+    byte[] json = body.length == 0 ? new byte[] {'{', '}'} : body;
+    Json.requireValuesAtMost(json, MAX_VALUES);
+    RequestShape.check(json, type);
+    return read(json, type);
   }
 }

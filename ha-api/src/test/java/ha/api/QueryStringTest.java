@@ -49,7 +49,10 @@ class QueryStringTest {
   void refusesUnknownParametersAndNamesTheKnown() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> QueryString.read("resourse=web", OfResource.class))
-        .withMessage("unknown query parameter 'resourse'; valid parameters: resource, on");
+        .withMessage("unknown query parameter 'resourse'; did you mean 'resource'?");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> QueryString.read("vm=web", OfResource.class))
+        .withMessage("unknown query parameter 'vm'; expected resource, on");
   }
 
   @Test

@@ -11,6 +11,7 @@ import ha.api.Here;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.Queries;
+import ha.api.RequestLimits;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages;
 import ha.api.job.VolumeRequest;
@@ -32,6 +33,7 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.EntryLimits;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
+import ha.model.limit.LimitExceededException;
 import ha.policy.Scheduler;
 import ha.testing.Slow;
 import java.io.IOException;
@@ -279,7 +281,7 @@ final class GeneratedRequestsTest {
               Optional.empty());
       last = call + " " + start(call.query()) + " " + start(call.body());
       Term term = bus.core(at).controller().term();
-      boolean outOfBounds = Routes.sizeError(call).or(call::boundsError).isPresent();
+      boolean outOfBounds = Routes.sizeError(call).or(() -> boundsError(call)).isPresent();
 
       for (ApiReply reply : bus.answers(bus.call(at, call))) {
         assertThat(reply.status())
@@ -324,7 +326,18 @@ final class GeneratedRequestsTest {
 
     /** These calls are served outside the core, by code that catches all exceptions. */
     private static ApiReply answerLocally(NodeName node, ApiCall call) {
-      return call.boundsError().map(ApiReply::failed).orElseGet(() -> ApiReply.ok(new Here(node)));
+      return boundsError(call).map(ApiReply::failed).orElseGet(() -> ApiReply.ok(new Here(node)));
+    }
+
+    private static Optional<ApiError> boundsError(ApiCall call) {
+      try {
+        call.endpoint().ifPresent(call::request);
+        return Optional.empty();
+      } catch (LimitExceededException e) {
+        return Optional.of(RequestLimits.error(String.valueOf(e.getMessage())));
+      } catch (IllegalArgumentException e) {
+        return Optional.empty();
+      }
     }
   }
 }

@@ -13,8 +13,10 @@ import ha.core.call.Lane;
 import ha.jobs.NodeServices;
 import ha.model.NodeName;
 import ha.model.definition.AccessRole;
+import ha.model.limit.LimitExceededException;
 import ha.model.message.Fix;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -166,6 +168,26 @@ public final class ApiRoute<Q extends Record> {
 
   public boolean isServersOnly() {
     return serversOnly;
+  }
+
+  /**
+   * The error for a call from a client that does not match the OpenAPI description, or exceeds a
+   * limit. Decodes the request, so the core must not call this.
+   */
+  public Optional<ApiReply> clientError(ApiCall call) {
+    boolean get = endpoint.method() == Endpoint.Method.GET;
+    Class<? extends Record> target = namesNode ? Queries.OfNode.class : Queries.All.class;
+    Class<? extends Record> query = get ? endpoint.request() : target;
+    Class<? extends Record> body = get ? Queries.All.class : endpoint.request();
+    try {
+      var _ = QueryString.read(call.query(), query);
+      var _ = RequestLimits.readFromClient(call.body().getBytes(StandardCharsets.UTF_8), body);
+      return Optional.empty();
+    } catch (LimitExceededException e) {
+      return Optional.of(ApiReply.failed(RequestLimits.error(String.valueOf(e.getMessage()))));
+    } catch (IllegalArgumentException e) {
+      return Optional.of(ApiReply.malformed(e));
+    }
   }
 
   AuditAction audit(String name, ApiCall call) {

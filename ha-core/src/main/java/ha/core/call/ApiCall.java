@@ -1,7 +1,6 @@
 package ha.core.call;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import ha.api.ApiError;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.Queries;
@@ -10,7 +9,6 @@ import ha.api.RequestLimits;
 import ha.model.NodeName;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
-import ha.model.limit.LimitExceededException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -92,18 +90,6 @@ public record ApiCall(
     return endpoint.method() == Endpoint.Method.GET
         ? QueryString.read(query, endpoint.request())
         : read(endpoint.request());
-  }
-
-  /** The error if a field is out of bounds. Decodes the request, so the core must not call this. */
-  public Optional<ApiError> boundsError() {
-    try {
-      endpoint().ifPresent(this::request);
-      return Optional.empty();
-    } catch (LimitExceededException e) {
-      return Optional.of(RequestLimits.error(String.valueOf(e.getMessage())));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty(); // The handler reports it, if it needs the request at all.
-    }
   }
 
   /** Without the body, which may hold a secret. */

@@ -2,7 +2,6 @@ package ha.daemon.http;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
-import ha.api.ApiJson;
 import ha.api.ConsoleLogin;
 import ha.api.ConsoleRoute;
 import ha.api.ConsoleSession;
@@ -21,7 +20,6 @@ import ha.model.key.Spelling;
 import ha.model.ledger.ApiToken;
 import ha.model.message.Fix;
 import ha.vm.image.ImageFiles;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -140,7 +138,9 @@ final class ConsoleHandler extends Handler.Abstract {
     if (isForeign(request, route, session.isPresent())) {
       answer(foreign(browser, request.getMethod() + " " + path, session), response, callback);
     } else if (route.equals(Optional.of(ConsoleRoute.LOG_IN))) {
-      answer(logIn(request, browser, response), response, callback);
+      if (acceptsQuery(ConsoleRoute.LOG_IN, request, response, callback)) {
+        answer(logIn(request, browser, response), response, callback);
+      }
     } else {
       try {
         Pass pass = session.isPresent() ? session.get() : authenticate(bearer, browser);
@@ -167,7 +167,8 @@ final class ConsoleHandler extends Handler.Abstract {
                                 token.answer(
                                     request.getMethod(),
                                     Request.getPathInContext(request),
-                                    new String(body, StandardCharsets.UTF_8)),
+                                    query(request),
+                                    body),
                             threads),
                     response,
                     callback),
@@ -188,6 +189,9 @@ final class ConsoleHandler extends Handler.Abstract {
       Request request,
       Response response,
       Callback callback) {
+    if (!acceptsQuery(route, request, response, callback)) {
+      return;
+    }
     switch (route) {
       case LOG_IN -> throw new IllegalStateException("a login needs no session");
       case SESSION ->
@@ -212,6 +216,22 @@ final class ConsoleHandler extends Handler.Abstract {
               response,
               callback);
     }
+  }
+
+  /** Sends the error if the result is false. */
+  private boolean acceptsQuery(
+      ConsoleRoute route, Request request, Response response, Callback callback) {
+    try {
+      route.checkQuery(query(request));
+      return true;
+    } catch (IllegalArgumentException e) {
+      api.refuse(ApiReply.malformed(e), request, response, callback);
+      return false;
+    }
+  }
+
+  private static String query(Request request) {
+    return Objects.requireNonNullElse(request.getHttpURI().getQuery(), "");
   }
 
   private static void answer(
@@ -361,9 +381,18 @@ final class ConsoleHandler extends Handler.Abstract {
     return ApiHttpHandler.body(request, LONGEST_LOGIN_BYTES)
         .thenComposeAsync(
             body -> {
+              ConsoleLogin login;
+              try {
+                login = RequestLimits.readFromClient(body, ConsoleLogin.class);
+              } catch (IllegalArgumentException e) {
+                backend
+                    .audit()
+                    .atTheDoor(ofNobody(browser), "log in", Optional.of("malformed request"));
+                return CompletableFuture.completedFuture(ApiReply.malformed(e));
+              }
               Pass session;
               try {
-                session = startSession(login(body), browser, response);
+                session = startSession(login, browser, response);
               } catch (Refusal e) {
                 return CompletableFuture.failedFuture(challenge(e, response));
               }
@@ -389,15 +418,6 @@ final class ConsoleHandler extends Handler.Abstract {
             : sessions.logIn(verify(login.token(), browser, "log in"), lifetime);
     setCookie(response, granted.secret(), lifetime);
     return granted.pass();
-  }
-
-  /** The parser's message is discarded, because it could quote the secret. */
-  private static ConsoleLogin login(byte[] body) {
-    try {
-      return ApiJson.read(body, ConsoleLogin.class);
-    } catch (IllegalArgumentException e) {
-      return new ConsoleLogin("");
-    }
   }
 
   private CompletableFuture<ApiReply> logOut(String browser, Pass session, Response response) {

@@ -3,6 +3,7 @@ package ha.daemon.http;
 import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.core.api.AccessControl;
+import ha.core.api.Routes;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
 import ha.model.NodeName;
@@ -30,14 +31,18 @@ public record ListenerBackend(
     Audit audit) {
   /** Submits a call and audits it. */
   public CompletableFuture<ApiReply> ask(ApiCall call) {
-    return audit.watched(call, this::askIfWithinBounds);
+    return audit.watched(call, this::askIfValid);
   }
 
-  /** The call would otherwise wait in a queue first, or reach a leader of an older version. */
-  private CompletableFuture<ApiReply> askIfWithinBounds(ApiCall call) {
-    Optional<ApiError> error = refusal(call).isEmpty() ? call.boundsError() : Optional.empty();
-    return error
-        .map(e -> CompletableFuture.completedFuture(ApiReply.failed(e)))
+  /**
+   * Checks the call on the node that the client has reached. A forwarded call is read leniently,
+   * because its sender or the leader can have another version.
+   */
+  private CompletableFuture<ApiReply> askIfValid(ApiCall call) {
+    return Routes.of(call)
+        .filter(_ -> refusal(call).isEmpty())
+        .flatMap(route -> route.clientError(call))
+        .map(CompletableFuture::completedFuture)
         .orElseGet(() ->
             call.isTo(Endpoints.APPLY) && adminRefusal(call).isEmpty()
                 ? new ValidatedApply(loop, definitions.get()).send(call)

@@ -160,7 +160,8 @@ final class OvaImports {
   }
 
   private static <T> T body(Request request, Class<T> type) {
-    return RequestLimits.read(ApiHttpHandler.body(request, RequestLimits.USUAL_BYTES).join(), type);
+    return RequestLimits.readFromClient(
+        ApiHttpHandler.body(request, RequestLimits.USUAL_BYTES).join(), type);
   }
 
   private synchronized OvaState open(OpenOva request) throws Refusal, IOException {

@@ -8,6 +8,7 @@ import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.RequestError;
+import ha.api.RequestLimits;
 import ha.api.VerdictAnswer;
 import ha.api.VmVerdict;
 import ha.core.call.ApiCall;
@@ -18,6 +19,7 @@ import ha.model.Role;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
 import ha.model.message.Fix;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,8 +30,9 @@ import java.util.concurrent.TimeUnit;
  * it. This class lends it a role for the few requests that it may make.
  */
 record VmTokenRequests(ListenerBackend backend, HttpCaller caller, List<ResourceId> vms) {
-  CompletableFuture<ApiReply> answer(String method, String path, String body) {
-    ApiCall call = as(AccessRole.OPERATOR).call(method, path, "", body);
+  CompletableFuture<ApiReply> answer(String method, String path, String query, byte[] body) {
+    ApiCall call =
+        as(AccessRole.OPERATOR).call(method, path, query, new String(body, StandardCharsets.UTF_8));
     if (call.isTo(Endpoints.STATUS)) {
       return ask(call)
           .thenApply(reply ->
@@ -41,7 +44,7 @@ record VmTokenRequests(ListenerBackend backend, HttpCaller caller, List<Resource
       Optional<Order> order =
           Optional.of(call)
               .filter(one -> one.isTo(Endpoints.ORDER))
-              .map(one -> one.read(OrderRequest.class).order());
+              .map(_ -> RequestLimits.readFromClient(body, OrderRequest.class).order());
       if (order.flatMap(VmTokenRequests::poweredVm).filter(this::allows).isPresent()) {
         return ask(call.withBody(Json.text(new OrderRequest(order.orElseThrow()))));
       }

@@ -3,10 +3,12 @@ package ha.daemon.http;
 import ha.api.AuditPage;
 import ha.api.ConsoleLink;
 import ha.api.ConsoleLogin;
+import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.ProgressPage;
 import ha.api.ServerCertificate;
 import ha.core.api.AccessControl;
+import ha.core.api.Routes;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
 import ha.model.NodeName;
@@ -143,6 +145,12 @@ abstract class ConsoleScene {
     }
     return CompletableFuture.completedFuture(
         backend.refusal(call).map(ApiReply::failed).orElse(reply));
+  }
+
+  /** The status for a caller who has the role, but sends neither a query nor a body. */
+  static int statusWithoutFields(Endpoint<?, ?> endpoint) {
+    ApiCall call = ApiCall.to(endpoint, "", "root@alice");
+    return Routes.of(endpoint).clientError(call).isPresent() ? 400 : 200;
   }
 
   ApiReply loginLink() {

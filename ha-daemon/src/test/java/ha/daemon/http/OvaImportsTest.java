@@ -172,7 +172,11 @@ final class OvaImportsTest extends ConsoleScene {
 
     assertThat(Stream.of(ConsoleRoute.values()).filter(route -> route.path.startsWith("/v1/ova")))
         .hasSize(5)
-        .allMatch(route -> browser.send(route.method, route.path, "").statusCode() == 403);
+        .allMatch(route -> {
+          boolean hasBody = route == ConsoleRoute.OPEN_OVA || route == ConsoleRoute.PLAN_OVA;
+          String target = route.path + (hasBody ? "" : "?id=a");
+          return browser.send(route.method, target, "").statusCode() == 403;
+        });
     assertThat(audit()).contains("REFUSED daemon 127.0.0.1 import an OVA");
   }
 

@@ -107,7 +107,7 @@ final class TokenLoginTest extends ConsoleScene {
         assertThat(List.of(browser.send(script), browser.send(method, endpoint.path(), "")))
             .as("%s: %s", role, endpoint.path())
             .extracting(HttpResponse::statusCode)
-            .containsOnly(may ? 200 : 403);
+            .containsOnly(may ? statusWithoutFields(endpoint) : 403);
       }
     }
   }
@@ -259,7 +259,7 @@ final class TokenLoginTest extends ConsoleScene {
             "ALLOWED token:anna 127.0.0.1 use token",
             "REFUSED  127.0.0.1 use token",
             "ALLOWED token:anna 127.0.0.1 log in",
-            "ALLOWED token:anna 127.0.0.1 orders, unreadable",
+            "FAILED token:anna 127.0.0.1 orders, unreadable",
             "REFUSED token:anna 127.0.0.1 tokens/revoke name=<masked>",
             "ALLOWED token:anna 127.0.0.1 log out");
     assertThat(directory.resolve("attempts")).content().doesNotContain(token.substring(3, 11));

@@ -103,22 +103,25 @@ final class WebConsoleTest extends ConsoleScene {
                 && !Routes.of(endpoint).isSocketOnly();
         assertThat(browser.send(endpoint.method().name(), endpoint.path(), "").statusCode())
             .as("%s: %s", role, endpoint.path())
-            .isEqualTo(may ? 200 : 403);
+            .isEqualTo(may ? statusWithoutFields(endpoint) : 403);
       }
     }
   }
 
   @Test
   void largeBodyIsAcceptedExceptOnViewerEndpoints() {
-    String body = "x".repeat(1 << 20);
+    String body =
+        "{\"file\": \"a\", \"dryRun\": true, \"reason\": \"\", \"yaml\": \"%s\"}"
+            .formatted("x".repeat(1 << 20));
     Browser browser = loggedIn();
     assertThat(browser.send("POST", "/v1/what-if", body).body()).contains("longer than 16384");
     definitions = definitions("operator");
-    ApiCall call =
-        Json.read(browser.send("POST", "/v1/config/apply?a=b", body).body(), ApiCall.class);
+    ApiCall call = Json.read(browser.send("POST", "/v1/config/apply", body).body(), ApiCall.class);
 
     assertThat(call.body()).hasSameSizeAs(body);
-    assertThat(List.of(call.query(), call.author())).containsExactly("a=b", "daemon@alice");
+    assertThat(call.author()).isEqualTo("daemon@alice");
+    assertThat(Json.read(browser.send("GET", "/v1/config?revision=1", "").body(), ApiCall.class))
+        .returns("revision=1", ApiCall::query);
   }
 
   @Test

@@ -95,7 +95,7 @@ public final class JsonSchemas {
     return Map.of("$ref", reference(raw, request));
   }
 
-  private static Class<?> serializedAs(Class<?> type) {
+  static Class<?> serializedAs(Class<?> type) {
     if (PlainValue.TEXTS.stream().anyMatch(plain -> plain.type() == type)) {
       return String.class;
     } else if (PlainValue.NUMBERS.stream().anyMatch(plain -> plain.type() == type)) {
@@ -132,7 +132,7 @@ public final class JsonSchemas {
     throw new IllegalStateException(type + " has no JSON schema; add it to JsonSchemas.SCALARS");
   }
 
-  private static Stream<Class<?>> variants(Class<?> type) {
+  static Stream<Class<?>> variants(Class<?> type) {
     return type.isSealed()
         ? Stream.of(type.getPermittedSubclasses()).flatMap(JsonSchemas::variants)
         : Stream.of(type);
@@ -154,7 +154,7 @@ public final class JsonSchemas {
     return object("type", "object", "properties", properties, "required", required);
   }
 
-  private static boolean isRequired(Class<?> record, BeanProperty property, boolean request) {
+  static boolean isRequired(Class<?> record, BeanProperty property, boolean request) {
     Class<?> type = property.getType().getRawClass();
     if (type == Optional.class || property.getAnnotation(JsonInclude.class) != null) {
       return false;
@@ -165,7 +165,7 @@ public final class JsonSchemas {
     return !request || !(computed || type == List.class || type == SortedMap.class);
   }
 
-  private static List<BeanProperty> properties(Class<?> record) {
+  static List<BeanProperty> properties(Class<?> record) {
     List<BeanProperty> found = new ArrayList<>();
     Json.MAPPER.acceptJsonFormatVisitor(
         record,
