@@ -55,7 +55,6 @@ final class BackupAssessmentTest {
   private final TestLeader leader = new TestLeader(BackupFeature.JOBS);
 
   BackupAssessmentTest() {
-    leader.singleReplicas = true;
     configure("repository: /mnt/nas");
     leader.commit(
         List.of(new LedgerEntry.VolumeChanged(leader.now, VOLUME.name(), Optional.of(VOLUME))));

@@ -85,7 +85,6 @@ abstract class BackupJobFixture implements BackupHost.OwnFiles {
             true,
             VerifyState.NONE,
             Optional.empty());
-    leader.newestFormat = true;
     configure("keep-last: 1, keep-daily: 2");
     leader.commit(List.of(new LedgerEntry.VolumeChanged(leader.now, NAME, Optional.of(volume))));
     for (NodeName on : volume.nodes()) {

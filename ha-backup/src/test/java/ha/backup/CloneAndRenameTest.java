@@ -36,7 +36,6 @@ final class CloneAndRenameTest {
 
   @BeforeEach
   void createTheOriginal() throws Refusal {
-    cluster.leader.newestFormat = true;
     cluster.create(WEB);
   }
 

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.job.VolumeRequest.RepairBackups;
 import ha.api.job.VolumeRequest.RunBackup;
 import ha.model.backup.BackupSubject.SubjectKind;
-import ha.model.job.BackupDetail;
-import ha.model.job.Job;
 import ha.model.job.JobState;
 import ha.testing.NeedsPackages;
 import java.io.IOException;
@@ -24,18 +22,6 @@ final class FailedCheckTest extends BackupJobFixture {
 
   FailedCheckTest(@TempDir Path root) throws IOException {
     super(root);
-  }
-
-  @Test
-  void inFormat8EachBackupChecksTheRepository() throws Exception {
-    leader.newestFormat = false;
-    leader.singleReplicas = true;
-    Job first = run(SCHEDULED);
-    loseTheDiskData();
-
-    assertThat(run(SCHEDULED).cause()).contains("is damaged");
-    assertThat(status().last()).isEqualTo(BackupDetail.stored(first));
-    assertThat(problems()).containsExactly("last-backup-failed");
   }
 
   @Test

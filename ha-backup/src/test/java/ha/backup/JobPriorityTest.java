@@ -48,7 +48,6 @@ final class JobPriorityTest {
   private final TestLeader leader = cluster.leader;
 
   JobPriorityTest() throws Refusal {
-    leader.newestFormat = true;
     cluster.create(WEB);
   }
 
@@ -171,17 +170,6 @@ final class JobPriorityTest {
 
     assertThatThrownBy(() -> start(PERSON, GROW))
         .hasMessageContaining("is still working on this volume");
-  }
-
-  @Test
-  void jobsShareNoVolumeWhileAnOlderDaemonMayBecomeTheLeader() throws Refusal {
-    leader.newestFormat = false;
-    start(SCHEDULE, VERIFY);
-
-    for (VolumeRequest request : List.of(BACK_UP, GROW)) {
-      assertThatThrownBy(() -> start(PERSON, request))
-          .hasMessageContaining("is still working on this volume");
-    }
   }
 
   @Test

@@ -1,7 +1,6 @@
 package ha.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.Refusal;
 import ha.api.ResourceStatus;
@@ -41,8 +40,6 @@ final class RawVolumeTest {
   private final BackupManifest backup;
 
   RawVolumeTest() throws Refusal {
-    leader.newestFormat = true;
-    leader.rehearsals = true;
     cluster.submit(
         new VolumeRequest.CreateVolume(
             DISK,
@@ -77,16 +74,6 @@ final class RawVolumeTest {
     leader.configure(leader.yaml().replace("/mnt/nas}", "/mnt/nas, all-volumes: true}"));
 
     assertThat(scheduled()).containsExactly(backup.subject());
-  }
-
-  @Test
-  void anOlderDaemonNeverSeesIt() {
-    leader.rehearsals = false;
-
-    assertThat(coverage().subjects()).noneMatch(backup.subject()::equals);
-    for (VolumeRequest request : List.of(BACK_UP, RestoreCluster.asNew("copy", backup))) {
-      assertThatThrownBy(() -> cluster.submit(request)).hasMessageContaining("newer version");
-    }
   }
 
   @Test

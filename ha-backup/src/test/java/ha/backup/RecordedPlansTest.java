@@ -32,6 +32,7 @@ import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.model.volume.VolumeSnapshot;
 import ha.testing.GoldenFiles;
+import ha.vm.InlineVmFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,13 +76,6 @@ final class RecordedPlansTest {
   @Test
   void aNewVmHasItsOwnPlans() throws Refusal, IOException {
     recorded("new-vm", newVm());
-  }
-
-  @Test
-  void soHasANewVmDuringAnUpgrade() throws Refusal, IOException {
-    leader.typedVms = false;
-    leader.singleReplicas = false;
-    recorded("new-inline-vm", newVm());
   }
 
   @Test
@@ -132,26 +126,20 @@ final class RecordedPlansTest {
     return plan;
   }
 
-  private VolumeRequest upgraded(VolumeRequest request) {
-    leader.newestFormat = true;
-    return request;
-  }
-
   private VolumeRequest request(JobKind kind) throws Refusal {
     return switch (kind) {
       case CREATE -> newVolume();
       case PATCH ->
-          upgraded(
-              new VolumeRequest.PatchServers(
-                  List.of(TestLeader.ALICE, BOB), PatchDetail.PatchMode.UPDATE));
-      case DRILL -> upgraded(drill());
-      case REHEARSAL -> rehearsal();
-      case REPLACE_SERVER -> replacement();
+          new VolumeRequest.PatchServers(
+              List.of(TestLeader.ALICE, BOB), PatchDetail.PatchMode.UPDATE);
+      case DRILL -> drill();
+      case REHEARSAL -> new VolumeRequest.Rehearse();
+      case REPLACE_SERVER -> new VolumeRequest.ReplaceServer(BOB, Optional.of("/dev/sdb"));
       case RENAME_VM -> {
         cluster.stop(WEB);
-        yield upgraded(new VolumeRequest.RenameVm(WEB, NEW));
+        yield new VolumeRequest.RenameVm(WEB, NEW);
       }
-      case EXPORT_VM -> upgraded(new VolumeRequest.ExportVm(WEB, ALICE, "/mnt/usb"));
+      case EXPORT_VM -> new VolumeRequest.ExportVm(WEB, ALICE, "/mnt/usb");
       case GROW -> new VolumeRequest.GrowVolume(DISK, 3 * GIB);
       case VERIFY -> new VolumeRequest.VerifyVolume(DISK);
       case REPAIR -> new VolumeRequest.RepairVolume(DISK, Optional.empty());
@@ -181,7 +169,7 @@ final class RecordedPlansTest {
       case REMOVE_SNAPSHOT -> new VolumeRequest.RemoveSnapshot(WEB, snapshot());
       case BACK_UP -> new VolumeRequest.RunBackup(BackupSubject.SubjectKind.VM, "web", false);
       case PRUNE_BACKUPS -> new VolumeRequest.PruneBackups(Optional.empty(), false);
-      case REPAIR_BACKUPS -> upgraded(new VolumeRequest.RepairBackups());
+      case REPAIR_BACKUPS -> new VolumeRequest.RepairBackups();
       case RESTORE ->
           new VolumeRequest.RestoreInPlace(
               WEB, ID, cluster.backUp(WEB), cluster.volume(WEB).id(), false);
@@ -194,16 +182,6 @@ final class RecordedPlansTest {
       case SYNC_IMAGE -> new VolumeRequest.SyncImage(image(), BOB, false);
       case REMOVE_IMAGE -> new VolumeRequest.RemoveImage(image());
     };
-  }
-
-  private VolumeRequest replacement() {
-    leader.rehearsals = true;
-    return new VolumeRequest.ReplaceServer(BOB, Optional.of("/dev/sdb"));
-  }
-
-  private VolumeRequest rehearsal() {
-    leader.rehearsals = true;
-    return new VolumeRequest.Rehearse();
   }
 
   private static VolumeRequest drill() {
@@ -227,11 +205,9 @@ final class RecordedPlansTest {
   }
 
   private ResourceId inlineVm() throws Refusal {
-    leader.typedVms = false;
-    leader.singleReplicas = false;
-    cluster.submit(newVm());
+    cluster.submit(InlineVmFixture.volumeOf(NEW));
     cluster.finish();
-    leader.typedVms = true;
+    InlineVmFixture.define(leader, NEW);
     return NEW;
   }
 

@@ -61,8 +61,6 @@ final class VmIdentityTest {
 
   @BeforeEach
   void createBoth() throws Refusal {
-    leader.newestFormat = true;
-    leader.rehearsals = true;
     cluster.create(WEB);
     cluster.create(NEXT);
   }
@@ -86,8 +84,6 @@ final class VmIdentityTest {
   void aPracticeCopyNeedsAChoice() throws Refusal {
     StoredBackup real = store(cluster.backUp(WEB));
     RestoreCluster spare = new RestoreCluster(TestLeader.YAML + BACKUP);
-    spare.leader.newestFormat = true;
-    spare.leader.rehearsals = true;
     spare.leader.now = leader.now;
     assertThat(choice(spare).select("web", Optional.empty())).isEqualTo(real);
     spare.submit(RestoreCluster.asNew("web", cluster.backUp(WEB)));

@@ -14,7 +14,6 @@ import ha.api.VolumeError;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.VolumeRequest;
-import ha.model.Formats;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
@@ -44,11 +43,11 @@ final class JobDraftTest {
 
   @Test
   void aNewTypeIsRefusedUntilAllNodesKnowIt() {
-    cluster.format = Formats.SERVER_MAINTENANCE - 1;
+    cluster.format = ToyCluster.NEW_FORMAT - 1;
 
     assertThatThrownBy(() -> cluster.start(PATCH))
         .isInstanceOf(Refusal.class)
-        .hasMessageContaining("no patch day");
+        .hasMessageContaining("until every node runs a newer version");
   }
 
   @Test

@@ -16,7 +16,6 @@ import ha.api.ApiJson;
 import ha.api.Refusal;
 import ha.api.VolumeError;
 import ha.api.job.JobMessages.JobList;
-import ha.model.Formats;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobState;
@@ -43,12 +42,9 @@ final class JobLocksTest {
   }
 
   @Test
-  void readersShareAVolumeUnlessAnOlderLeaderMayTakeOver() throws Refusal {
+  void readersShareAVolume() throws Refusal {
     cluster.start(read(WEB));
     assertFinishes(cluster.start(read(WEB)));
-
-    cluster.format = Formats.JOB_PRIORITIES - 1;
-    assertRefused(VolumeError.VOLUME_BUSY, () -> cluster.start(read(WEB)));
   }
 
   @Test

@@ -69,11 +69,6 @@ public final class TestLeader {
   public final Map<List<Object>, ResourceStatus.State> states = new HashMap<>();
   public final List<MovePlanner.ClusterFault> faults = new ArrayList<>();
   public Instant now = Instant.parse("2026-01-01T00:00:00Z");
-  public boolean upgraded = true;
-  public boolean typedVms = true;
-  public boolean singleReplicas;
-  public boolean newestFormat;
-  public boolean rehearsals;
   public String author = "root@alice";
   public final Set<NodeName> lost = new TreeSet<>();
   public ClusterRecord record = ClusterRecord.EMPTY;
@@ -127,7 +122,7 @@ public final class TestLeader {
                           .equals(Optional.of(FindingCode.CONFIG_MISSING_DEPENDENCY.code())));
           return List.of(new LedgerEntry.DefinitionsApplied(now, yaml, author, reason));
         },
-        !upgraded ? 5 : !typedVms ? 6 : rehearsals ? 10 : newestFormat ? 9 : singleReplicas ? 8 : 7,
+        Integer.MAX_VALUE,
         types,
         new NoMoves());
   }

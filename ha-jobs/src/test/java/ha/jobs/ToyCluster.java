@@ -3,7 +3,6 @@ package ha.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ha.api.ApiError;
 import ha.api.Refusal;
 import ha.api.RefusalCode;
 import ha.api.ResourceStatus.State;
@@ -16,7 +15,6 @@ import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.JobMessages.StepReport;
 import ha.api.job.JobMessages.StepVerdict;
 import ha.api.job.VolumeRequest;
-import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
@@ -86,11 +84,13 @@ final class ToyCluster {
           .until(
               JobAction.DRAIN_NODE, step -> step.context().locks().blocker(step.job()).isEmpty());
 
+  static final int NEW_FORMAT = 11;
+
   final Set<NodeName> members = new TreeSet<>(List.of(ALICE, BOB));
   final Set<NodeName> off = new TreeSet<>();
   final Set<NodeName> inMaintenance = new TreeSet<>();
   Instant now = Instant.EPOCH;
-  int format = Formats.JOB_PRIORITIES;
+  int format = NEW_FORMAT;
   boolean settled = true;
   State state = State.STOPPED;
   ClusterRecord record = ClusterRecord.EMPTY;
@@ -140,7 +140,7 @@ final class ToyCluster {
                             .byLeader(JobAction.DRAIN_NODE)
                             .on(List.of(BOB), JobAction.REBOOT_NODE))
                 .changes(SERVERS)
-                .since(Formats.SERVER_MAINTENANCE, ApiError.upgradeRequired("no patch day")));
+                .since(NEW_FORMAT));
     all.forEach(type -> type.handledBy(ON_LEADER, onNode));
     types = new JobTypes(List.of(all), List.of());
     commit(new LedgerEntry.DefinitionsApplied(now, YAML, "root@alice", ""));

@@ -23,8 +23,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two fake servers form a cluster over loopback, with scripted user input. */
 class JoinProtocolTest {
@@ -268,13 +266,10 @@ class JoinProtocolTest {
     assertThat(definitionsText()).contains("bob-bmc: {agent: ipmi").doesNotContain("b0b");
   }
 
-  @ParameterizedTest
-  @CsvSource({"5, n", "4, y"})
-  void redfishNeedsATrustedCertificateAndAVersionThatHasIt(int format, String trust)
-      throws Exception {
-    bob.format = format;
+  @Test
+  void redfishNeedsATrustedCertificate() throws Exception {
     alice.redfishOnly.put("10.0.9.2", "sha256:b0b");
-    atAlice.answers("Trust this", trust);
+    atAlice.answers("Trust this", "n");
     atBob.answers("this server's BMC", "10.0.9.2", "10.0.9.3");
     prepare();
     bobJoins();

@@ -54,7 +54,6 @@ public class VmCluster {
 
   protected VmCluster(JobTypes types, String yaml) {
     leader = new TestLeader(types);
-    leader.singleReplicas = true;
     leader.configure(yaml);
   }
 

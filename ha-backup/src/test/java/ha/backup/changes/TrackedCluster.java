@@ -72,8 +72,6 @@ final class TrackedCluster implements DirtyBitmaps {
                   {repository: %s, differential-days: 30, keep-last: 1, keep-daily: 0, keep-weekly: 0, keep-monthly: 0}
                 """
                     .formatted(restic.address()));
-    cluster.leader.newestFormat = true;
-    cluster.leader.rehearsals = true;
     cluster.create(VmCluster.WEB);
   }
 

@@ -47,7 +47,6 @@ final class FirmwareJobsTest {
     cluster.create(WEB);
     BackupManifest backup = cluster.backUp(WEB);
     cluster.firmwarePackages = List.of(FirmwarePackage.SWTPM, FirmwarePackage.SWTPM_TOOLS);
-    cluster.leader.rehearsals = true; // Format 10.
     cluster.otherFirmware =
         Optional.of(
             new UefiFirmware(

@@ -205,7 +205,6 @@ final class RestorePlansTest {
 
   @Test
   void aLimitedScheduleTestsTheVmsInRotationAtTheBackupRate() throws Refusal {
-    leader.newestFormat = true;
     leader.configure(
         leader.yaml().replace("/mnt/nas,", "/mnt/nas, test-count: 1,")
             + "  db: {disks: {root: {size: 1G}}, storage: {volume-group: vg0}}\n");
@@ -275,8 +274,6 @@ final class RestorePlansTest {
     cluster.finish();
     assertThatThrownBy(() -> cluster.submit(inPlace(backup)))
         .hasMessage("web no longer has the disk 'data' of the backup");
-    leader.singleReplicas = false;
-    assertThatThrownBy(() -> cluster.submit(asNew("copy", backup))).hasMessageContaining("newer");
   }
 
   @Test

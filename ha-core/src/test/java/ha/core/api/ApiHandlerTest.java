@@ -15,7 +15,6 @@ import ha.api.ProgressPage;
 import ha.core.api.config.ApplyHandler;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiEffect;
-import ha.model.Formats;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -359,28 +358,6 @@ final class ApiHandlerTest extends HandlerScene {
         answer(handler.recorded(commit.token(), true, "", record), ApplyAnswer.class);
     assertThat(answer.revision()).contains(2L);
     assertThat(answer.diff()).contains("+  web: {agent: dummy, stickiness: 5}");
-  }
-
-  @Test
-  void alertsWaitUntilAllDaemonsKnowThem() {
-    String yaml = YAML + "alerts: {team: {mail: root}}\n";
-    String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
-
-    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(3))).message())
-        .contains("'alerts' is not supported until every node runs a newer version");
-    assertThat(call(Endpoints.APPLY, "", body, leading()).getFirst())
-        .isInstanceOf(ApiEffect.Commit.class);
-  }
-
-  @Test
-  void detectionLimitsAreRefusedUntilAllDaemonsAreUpgraded() {
-    String yaml = YAML.replaceFirst("name: test", "name: test, detection-most: 5s");
-    String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
-
-    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Formats.SILENCES - 1))).message())
-        .contains("a minimum or maximum for 'detection' is not supported");
-    assertThat(call(Endpoints.APPLY, "", body, leading()).getFirst())
-        .isInstanceOf(ApiEffect.Commit.class);
   }
 
   @Test

@@ -8,8 +8,6 @@ import ha.api.Refusal;
 import ha.core.api.request.OperatorRequestHandler;
 import ha.core.api.status.GuestProblems.VmDiskOutdated;
 import ha.core.api.status.StatusBuilder;
-import ha.membership.agreement.Build;
-import ha.model.Formats;
 import ha.model.Incarnation;
 import ha.model.Role;
 import ha.model.definition.AccessRole;
@@ -39,8 +37,8 @@ final class GuestRequestsTest extends HandlerScene {
         read(YAML.replace("{agent: dummy}", "{agent: libvirt, with: {config: /etc/had/web.xml}}"));
   }
 
-  private void request(Order order, int format) throws Refusal {
-    new OperatorRequestHandler(leadingIn(format), activeConfig.orElseThrow(), "root@alice")
+  private void request(Order order) throws Refusal {
+    new OperatorRequestHandler(leading(), activeConfig.orElseThrow(), "root@alice")
         .handle(order)
         .entries()
         .forEach(this::commit);
@@ -51,14 +49,12 @@ final class GuestRequestsTest extends HandlerScene {
   }
 
   @Test
-  void aForcedStopNeedsAVmAndAnUpgradedCluster() throws Refusal {
-    request(POWER_OFF, Formats.TYPED_VMS);
+  void aForcedStopNeedsAVm() throws Refusal {
+    request(POWER_OFF);
     assertThat(record.history().getLast().text()).contains("forced power-off of web");
-    assertThatThrownBy(() -> request(POWER_OFF, Formats.TYPED_VMS - 1))
-        .hasMessageContaining("on all nodes");
+
     activeConfig = definitions();
-    assertThatThrownBy(() -> request(POWER_OFF, Formats.TYPED_VMS))
-        .hasMessageContaining("applies only");
+    assertThatThrownBy(() -> request(POWER_OFF)).hasMessageContaining("applies only");
   }
 
   @Test
@@ -70,7 +66,7 @@ final class GuestRequestsTest extends HandlerScene {
     assertThat(shows(VmForcedOff.class)).isFalse();
     commit(LedgerEntry.Noted.of(AT, event, Optional.of(WEB), Optional.of(ALICE)));
     assertThat(shows(VmForcedOff.class)).isTrue();
-    request(new Order.CleanupOrder(Optional.of(WEB), Optional.empty(), ""), Build.NEWEST);
+    request(new Order.CleanupOrder(Optional.of(WEB), Optional.empty(), ""));
     assertThat(shows(VmForcedOff.class)).isFalse();
   }
 
@@ -81,13 +77,13 @@ final class GuestRequestsTest extends HandlerScene {
     String name = LastingAttributes.named(DiskOverlay.attribute(WEB));
     commit(new LedgerEntry.AttributeChanged(AT, BOB, name, Optional.of(value), "agent"));
     commit(new LedgerEntry.FenceConfirmed(AT, BOB, new Incarnation(1), "pdu", "cluster", ""));
-    request(new Order.CleanupOrder(Optional.of(WEB), Optional.empty(), ""), Build.NEWEST);
+    request(new Order.CleanupOrder(Optional.of(WEB), Optional.empty(), ""));
     assertThat(shows(VmDiskOutdated.class)).isTrue();
-    assertThatThrownBy(() -> request(new Order.RestartOrder(WEB, ""), Build.NEWEST))
+    assertThatThrownBy(() -> request(new Order.RestartOrder(WEB, "")))
         .hasMessageContaining("/srv/top on bob");
 
     assertThat(AccessControl.of(DISCARD)).isEqualTo(AccessRole.ADMIN);
-    request(DISCARD, Build.NEWEST);
+    request(DISCARD);
     assertThat(shows(VmDiskOutdated.class)).isFalse();
   }
 }

@@ -8,9 +8,7 @@ import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.api.NodeLacks;
 import ha.api.NodeLacks.Lack;
-import ha.api.RequestError;
 import ha.core.call.ApiEffect;
-import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
@@ -125,30 +123,5 @@ final class InlineVmEditsTest extends HandlerScene {
     NodeLacks answer =
         Json.read(Json.text(new NodeLacks(node, List.of(Lack.of(WEB, obstacle)))), NodeLacks.class);
     return ((ApplyAnswer) asking.what().answer().apply(List.of(answer))).valid();
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "libvirt, on-poweroff: stop",
-    "xen, start-wait: 1s",
-    "libvirt, start-wait-for: guest-agent"
-  })
-  void newParametersNeedUpgradedNodes(String agent, String parameter) {
-    String yaml = InlineVmSamples.yaml(agent);
-    activeConfig = read(yaml);
-    String body =
-        Json.text(
-            new ApplyRequest(
-                "f",
-                yaml.replace("with: {", "with: {" + parameter + ", "),
-                true,
-                Optional.empty(),
-                ""));
-    assertThat(
-            error(call(Endpoints.APPLY, "", body, leadingIn(Formats.TYPED_VMS - 1)))
-                .is(RequestError.UPGRADE_REQUIRED))
-        .isTrue();
-    assertThat(answer(call(Endpoints.APPLY, "", body, leading()), ApplyAnswer.class).valid())
-        .isTrue();
   }
 }

@@ -10,7 +10,6 @@ import ha.core.controller.state.DeferredAction;
 import ha.core.controller.state.Now;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
-import ha.membership.agreement.Build;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -66,7 +65,7 @@ public final class ConnectedControllers {
   final TreeMap<NodeName, Duration> ahead = new TreeMap<>();
   public final TreeMap<String, Runnable> during = new TreeMap<>();
   boolean pledged;
-  int format = Build.NEWEST;
+
   private final TreeMap<NodeName, Controller> nodes = new TreeMap<>();
   private final TreeMap<NodeName, TreeSet<ResourceId>> running = new TreeMap<>();
   private final TreeMap<NodeName, Incarnation> incarnations = new TreeMap<>();
@@ -150,7 +149,7 @@ public final class ConnectedControllers {
     for (NodeName other : others) {
       step(other, new AgreementEffect.Following(term, leader, Collections.emptySortedMap()));
     }
-    step(leader, new AgreementEffect.Leading(term, members, format));
+    step(leader, new AgreementEffect.Leading(term, members));
     settle();
   }
 

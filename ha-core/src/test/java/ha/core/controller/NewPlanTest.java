@@ -63,19 +63,18 @@ final class NewPlanTest {
         alice.hear(BOB, new Report(alice.term(), new Incarnation(1), List.of(ended))));
   }
 
-  /**
-   * A resent start arrived after the stop that should undo it (simulator seed 7378). Daemons of the
-   * older format cannot withdraw a command, so they resend it.
-   */
+  /** A resent start arrived after the stop that should undo it (simulator seed 7378). */
   @Test
   void newCommandDoesNotOvertakeAnEarlierOne() {
-    alice.withdraws = false;
-    RunOperation start = leads(START);
+
+    leads(START);
 
     assertThat(next(Samples.plan(STOP))).isEmpty();
-    assertThat(Stage.orders(alice.pass(Duration.ofSeconds(1)))).containsExactly(start);
+    assertThat(Stage.orders(alice.pass(Duration.ofSeconds(1)))).isEmpty();
 
-    assertThat(accepted(start)).extracting(RunOperation::action).containsExactly(STOP);
+    assertThat(accepted(withdrawal(alice.all)))
+        .extracting(RunOperation::action)
+        .containsExactly(STOP);
   }
 
   private static Withdraw withdrawal(List<ControllerEffect> effects) {

@@ -73,7 +73,7 @@ final class Scenario {
       case "cluster" -> settings = ", " + rest;
       case "nodes" -> nodes(names(words, 1));
       case "apply" -> commit(new LedgerEntry.DefinitionsApplied(wall(), yaml(), "root", ""));
-      case "format" -> cluster.format = Integer.parseInt(rest);
+
       case "dies" -> dies(new ResourceId(words[1]), new NodeName(words[3]));
       case "missed" -> missed(new ResourceId(words[1]), new NodeName(words[3]));
       case "lost" -> lost(new NodeName(words[1]));

@@ -14,7 +14,6 @@ import ha.core.controller.state.Now;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.AgreementEvent.Append;
-import ha.membership.agreement.Build;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -42,7 +41,6 @@ public final class Stage {
   boolean mayAct = true;
   Set<NodeName> restarting = Set.of();
   boolean commits = true;
-  boolean withdraws = true;
 
   /** If true, plans are delayed until {@link #answer}. */
   boolean thinks;
@@ -129,7 +127,7 @@ public final class Stage {
           incarnations.put(m, new Incarnation(1));
         });
     commit(new LedgerEntry.TermBegan(wall, term, self, incarnations));
-    return step(new AgreementEffect.Leading(term, all, withdraws ? Build.NEWEST : 0));
+    return step(new AgreementEffect.Leading(term, all));
   }
 
   List<ControllerEffect> follow(NodeName leader) {

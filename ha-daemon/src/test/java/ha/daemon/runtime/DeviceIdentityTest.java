@@ -106,7 +106,7 @@ class DeviceIdentityTest {
 
     void tick() {
       edge.observe(
-          () -> new MemberRole(record, Optional.of(definitions), connected, leads, shares),
+          () -> new MemberRole(record, Optional.of(definitions), connected, leads),
           () -> isOnline(BOB) ? Set.of(BOB) : Set.of(),
           new MonoTime(Duration.ofSeconds(++ticks).toNanos()));
     }
@@ -183,7 +183,9 @@ class DeviceIdentityTest {
   }
 
   private void set(NodeName node, String name, Optional<String> value) {
-    commit(new LedgerEntry.AttributeChanged(Instant.EPOCH, node, name, value, "agent"));
+    if (shares) {
+      commit(new LedgerEntry.AttributeChanged(Instant.EPOCH, node, name, value, "agent"));
+    }
   }
 
   private static Definitions config(ServerWithBmc ofAlice, ServerWithBmc ofBob) {

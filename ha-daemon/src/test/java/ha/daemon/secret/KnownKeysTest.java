@@ -13,7 +13,6 @@ import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
 import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
-import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.json.Json;
@@ -49,7 +48,7 @@ class KnownKeysTest {
 
   private NodeKeys bob() {
     NodeKeys bob = begin(BOB, atBob);
-    bob.format(Formats.NODE_KEYS);
+
     bob.look();
     return bob;
   }
@@ -61,11 +60,7 @@ class KnownKeysTest {
   }
 
   @Test
-  void keysArePinnedPermanentlyOnceTheFormatSupportsThem() throws Exception {
-    NodeKeys early = begin(BOB, atBob);
-    early.format(Formats.NODE_KEYS - 1);
-    early.look();
-    assertThat(atBob.required).isEmpty();
+  void keysArePinnedPermanently() throws Exception {
 
     bob();
     assertThat(atBob.required).isEqualTo(atBob.there);

@@ -12,7 +12,6 @@ import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.Target;
 import ha.model.DeviceId;
-import ha.model.Formats;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ledger.FenceDiskAccess;
@@ -263,11 +262,6 @@ final class FenceDiskTest {
 
       assertThat(disk.message(BOB)).isEqualTo(late);
     }
-  }
-
-  @Test
-  void anOlderLeaderGetsAValueThatItReports() {
-    assertThat(FenceDiskAccess.UNWRITABLE.value(Formats.LAST_SERVER)).isEqualTo("UNREADABLE");
   }
 
   private FenceDevice deviceOn(DiskRuntime runtime) {

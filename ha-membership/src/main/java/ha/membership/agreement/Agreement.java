@@ -235,7 +235,6 @@ public final class Agreement {
   private void handle(AgreementEvent event) {
     switch (event) {
       case AgreementEvent.Tick ignored -> {
-        state.detectionChange.upkeep();
         state.hubs.upkeep();
         state.detector.upkeep();
         earlyPowerCheck.upkeep();

@@ -90,8 +90,7 @@ public sealed interface AgreementEffect {
    *
    * @param format the cluster's format, which all members support
    */
-  record Leading(Term term, SortedMap<NodeName, Member> members, int format)
-      implements Notification {
+  record Leading(Term term, SortedMap<NodeName, Member> members) implements Notification {
     public Leading {
       members = FixedMap.copyOf(members);
     }

@@ -53,7 +53,7 @@ final class RoleAnnouncer {
           .members()
           .forEach((node, life) ->
               members.put(node, new AgreementEffect.Member(life, leaderTerm.report(node))));
-      state.out.add(new AgreementEffect.Leading(role.term(), members, state.formats.own().needs()));
+      state.out.add(new AgreementEffect.Leading(role.term(), members));
     } else {
       NodeName leader = role.leader().orElseThrow();
       state.out.add(new AgreementEffect.Following(role.term(), leader, role.members()));

@@ -55,14 +55,16 @@ final class FormatNegotiationTest {
 
   private static boolean raised(Host host) {
     return host.all(AgreementEffect.Committed.class).stream()
-        .anyMatch(one -> one.entry() instanceof LedgerEntry.FormatRaised);
+        .anyMatch(one ->
+            one.entry() instanceof LedgerEntry.FormatRaised raised
+                && raised.format() == Build.NEWEST);
   }
 
   @Test
   void newFormatIsNotUsedUntilTheLastDaemonIsUpgraded() {
     formed(Host.OLD, Host.OLD);
     replaced(alice);
-    assertThat(format(alice)).isZero();
+    assertThat(format(alice)).isEqualTo(Build.OLDEST);
     assertThat(raised(alice)).isFalse();
 
     replaced(bob);
@@ -78,7 +80,7 @@ final class FormatNegotiationTest {
     formed(Host.NEW, Host.OLD);
     leaves(bob);
     within(Duration.ofSeconds(5), () -> alice.mayAct() && alice.view().members().size() == 1);
-    assertThat(format(alice)).isZero();
+    assertThat(format(alice)).isEqualTo(Build.OLDEST);
 
     bob.start();
     within(Duration.ofSeconds(5), () -> world.together(world.all()));
@@ -97,11 +99,11 @@ final class FormatNegotiationTest {
     assertThat(bob.mayAct()).isFalse();
     assertThat(alice.said())
         .filteredOn(s ->
-            s.contains("had 1 on bob is too old: it supports cluster state formats only up to 0"))
+            s.contains("had 1 on bob is too old: it supports cluster state formats only up to 10"))
         .as("said once")
         .hasSize(1);
     assertThat(bob.view().waitsFor())
-        .contains("had 1 on bob is too old", "up to 0", "stored state has format " + Build.NEWEST);
+        .contains("had 1 on bob is too old", "up to 10", "stored state has format " + Build.NEWEST);
   }
 
   /** Its last-man record would let it lead, and write a log that it does not fully understand. */

@@ -2,7 +2,6 @@ package ha.membership.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.model.Formats;
 import ha.model.definition.ClusterSettings;
 import ha.model.detection.Silence;
 import java.time.Duration;
@@ -121,18 +120,5 @@ final class HeartbeatGapsTest {
     assertThat(many.host("a").all(AgreementEffect.GapsMeasured.class))
         .flatMap(AgreementEffect.GapsMeasured::silences)
         .anyMatch(one -> one.kind() == Silence.Kind.LOSSY);
-  }
-
-  @Test
-  void nothingIsSentThatAnOlderDaemonCouldNotRead() {
-    World older = new World(5, Set.of(), "alice", "bob", "carol");
-    older.host("bob").build = Host.NEW.limitedTo(Formats.SILENCES - 1);
-    older.startAll();
-    older.loss = 0.05;
-    older.run(Duration.ofSeconds(20));
-    assertThat(older.all())
-        .flatMap(host -> host.all(AgreementEffect.Send.class))
-        .isNotEmpty()
-        .noneMatch(send -> send.message() instanceof PeerMessage.Noticed);
   }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A machine: power, a disk, a clock, and, while it runs, one agreement. */
 final class Host {
-  static final Build OLD = Build.of("1").limitedTo(0);
+  static final Build OLD = Build.of("1").limitedTo(Build.OLDEST);
   static final Build NEW = Build.of("2");
 
   final World world;

@@ -33,9 +33,6 @@ public record Job(
     List<StepFailure> failures,
     JobResult result) {
 
-  /** The cluster format that jobs and managed volumes need. */
-  public static final int FORMAT = 5;
-
   /** The start of the author of a daemon's own requests. The node's name follows. */
   public static final String DAEMON = "had@";
 

@@ -86,12 +86,6 @@ final class ScheduleSyntaxTest {
         .contains("'mial'", "write mail", "config-unused-schedule");
   }
 
-  @Test
-  void onlyTheNewSyntaxNeedsTheNewFormat() {
-    assertThat(YamlReader.newerThan(8, FILE.formatted("schedule: '02:30'"))).isPresent();
-    assertThat(YamlReader.newerThan(8, FILE.formatted("schedule: '0 30 2 * * ?'"))).isEmpty();
-  }
-
   private static ReadResult read(String keys) {
     return new YamlReader(CronValidator.SHAPE_ONLY).read("cluster.yaml", FILE.formatted(keys));
   }

@@ -68,19 +68,6 @@ final class AliasesTest {
 
   @ParameterizedTest
   @MethodSource("renamedKeys")
-  void onlyTheNewNameNeedsAnUpgrade(String file, String name, String released, String value) {
-    assertThat(YamlReader.errorsBeforeUpgrade("file", file.formatted(released + ": " + value)))
-        .isEmpty();
-    assertThat(YamlReader.errorsBeforeUpgrade("file", file.formatted(name + ": " + value)))
-        .singleElement()
-        .asString()
-        .endsWith(
-            "write %s instead of %s, or finish the upgrade first [config-needs-upgrade]"
-                .formatted(released, name));
-  }
-
-  @ParameterizedTest
-  @MethodSource("renamedKeys")
   void bothNamesTogetherAreAnError(String file, String name, String released, String value) {
     String both = file.formatted(name + ": " + value + ", " + released + ": " + value);
 
@@ -89,18 +76,7 @@ final class AliasesTest {
   }
 
   @Test
-  void theMigrationLimitNeedsUpgradedNodes() {
-    String text =
-        "cluster: {name: c, fencing: false, migration-limit: 2}\nnodes: {a: {links: [10.0.0.1]}}\n";
-    assertThat(new YamlReader().read("file", text).definitions()).isPresent();
-    assertThat(YamlReader.errorsBeforeUpgrade("file", text))
-        .singleElement()
-        .asString()
-        .contains("migration-limit");
-  }
-
-  @Test
-  void evacuationNeedsUpgradedNodesAndMonitoring() {
+  void evacuationNeedsMonitoring() {
     String text =
         """
         cluster: {name: c, fencing: false, evacuation: true, hardware-monitoring: false}
@@ -108,21 +84,6 @@ final class AliasesTest {
         """;
     assertThat(new YamlReader().read("file", text).findings())
         .anyMatch(finding -> finding.message().startsWith("'evacuation' has no effect"));
-    assertThat(YamlReader.errorsBeforeUpgrade("file", text)).hasSize(2);
-  }
-
-  @Test
-  void theUpsAgentNeedsUpgradedNodes() {
-    String text =
-        """
-        cluster: {name: c, fencing: false}
-        nodes: {a: {links: [10.0.0.1]}}
-        resources: {power: {agent: ups, with: {ups: rack}}}
-        """;
-    assertThat(YamlReader.errorsBeforeUpgrade("file", text))
-        .singleElement()
-        .asString()
-        .contains("the agent 'ups'");
   }
 
   @Test
@@ -150,6 +111,5 @@ final class AliasesTest {
 
     assertThat(AttributeSet.withoutRule(read(text).primitives().getFirst().parameters()))
         .containsOnlyKeys("kill-processes");
-    assertThat(YamlReader.errorsBeforeUpgrade("file", text)).isEmpty();
   }
 }

@@ -8,7 +8,6 @@ import ha.model.definition.Definitions;
 import ha.model.detection.ActiveTimeouts;
 import ha.model.yaml.write.YamlWriter;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,42 +31,28 @@ final class AutomaticLeaseTest {
       delimiter = '|',
       textBlock =
           """
-          detection: 5s                     | ipmi                  | 4s    | 800ms
-          detection: 5s, lease: 800ms       | ipmi                  | 800ms | 800ms
-          detection: 5s, detection-max: 5s  | ipmi                  | 4s    | 800ms
-          detection: 5s, detection-max: 9s  | ipmi                  | 4s    | 4s
-          heartbeat: 50ms                   | ipmi                  | 800ms | 800ms
-          detection: 900ms                  | ipmi                  | 800ms | 800ms
-          detection: 600ms                  | ipmi                  | 480ms | 480ms
-          detection: 1min                   | ipmi                  | 10s   | 800ms
-          detection: 1min, heartbeat: 1s    | ipmi                  | 48s   | 800ms
-          detection: 2s, heartbeat: 5ms     | ipmi                  | 800ms | 800ms
-          detection: 10s                    | watchdog              | 4s    | 800ms
-          detection: 10s                    | disk, margin: 3 sec   | 2s    | 800ms
-          detection: 10s                    | disk, margin: 1800ms  | 800ms | 800ms
-          detection: 10s                    | disk, margin: 1min    | 8s    | 800ms
-          detection: 10s, lease: 7s         | watchdog              | 7s    | 7s
+          detection: 5s                     | ipmi                  | 4s
+          detection: 5s, lease: 800ms       | ipmi                  | 800ms
+          detection: 5s, detection-max: 5s  | ipmi                  | 4s
+          detection: 5s, detection-max: 9s  | ipmi                  | 4s
+          heartbeat: 50ms                   | ipmi                  | 800ms
+          detection: 900ms                  | ipmi                  | 800ms
+          detection: 600ms                  | ipmi                  | 480ms
+          detection: 1min                   | ipmi                  | 10s
+          detection: 1min, heartbeat: 1s    | ipmi                  | 48s
+          detection: 2s, heartbeat: 5ms     | ipmi                  | 800ms
+          detection: 10s                    | watchdog              | 4s
+          detection: 10s                    | disk, margin: 3 sec   | 2s
+          detection: 10s                    | disk, margin: 1800ms  | 800ms
+          detection: 10s                    | disk, margin: 1min    | 8s
+          detection: 10s, lease: 7s         | watchdog              | 7s
           """)
-  void leaseInEachFormat(String times, String device, String lease, String inFormat4) {
+  void theLeaseFollowsTheDetectionAndTheFenceDevices(String times, String device, String lease) {
     Definitions definitions = read(file(times, device));
     ClusterSettings active = ActiveTimeouts.of(definitions, Optional.empty());
 
     assertThat(active.lease()).isEqualTo(Durations.parse(lease));
-    assertThat(active.withLeaseOfFormat4().lease()).isEqualTo(Durations.parse(inFormat4));
     assertThat(ActiveTimeouts.longestLease(definitions)).isGreaterThanOrEqualTo(active.lease());
     assertThat(read(YamlWriter.write(definitions)).cluster()).isEqualTo(definitions.cluster());
-  }
-
-  /** Format 4 refuses such a file, because its default lease is not shorter than the detection. */
-  @Test
-  void aShortDetectionWithoutALeaseNeedsAnUpgrade() {
-    assertThat(YamlReader.errorsBeforeUpgrade("file", file("detection: 800ms", "ipmi")))
-        .singleElement()
-        .asString()
-        .contains("add lease: 640ms");
-    assertThat(YamlReader.errorsBeforeUpgrade("file", file("detection: 801ms", "ipmi"))).isEmpty();
-    assertThat(
-            YamlReader.errorsBeforeUpgrade("file", file("detection: 800ms, lease: 640ms", "ipmi")))
-        .isEmpty();
   }
 }

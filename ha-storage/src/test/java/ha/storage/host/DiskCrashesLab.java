@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import ha.agents.AgentResult;
 import ha.agents.Operation;
 import ha.api.job.VolumeRequest;
-import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.ResyncRates;
@@ -109,7 +108,7 @@ final class DiskCrashesLab extends EmulatedPair {
     submit(new VolumeRequest.RepairVolume(WEB, Optional.of(BOB)));
     assertThat(assertDone().result().differentBytes()).contains(0L);
     new DrbdSettings(host(BOB), BOB, new ResyncRates(7, 77))
-        .updateKernel(volume(), List.of(volume()), Formats.RESYNC_BY_SIZE);
+        .updateKernel(volume(), List.of(volume()));
     assertThat(host(BOB).must("drbdsetup show web | grep -c 78848k")).isEqualTo("2");
 
     submit(new VolumeRequest.ReplaceDisk(WEB, ALICE, disk("/dev/vdc")));

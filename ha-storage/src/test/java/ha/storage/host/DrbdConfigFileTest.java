@@ -5,7 +5,6 @@ import static ha.storage.host.TestVolumes.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.drbd.ManagedDrbdFile;
-import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.definition.ResyncRates;
 import ha.model.volume.ManagedVolume;
@@ -46,11 +45,10 @@ final class DrbdConfigFileTest {
   }
 
   @Test
-  void theSmallerDiskIsResynchronizedFirstOnceBothDaemonsAgree() {
+  void theSmallerDiskIsResynchronizedFirst() {
     List<ManagedVolume> disks = List.of(disk(2048, 100), disk(1, 101), disk(1, 102));
 
-    assertThat(disks).isSortedAccordingTo(DrbdSettings.order(Formats.RESYNC_BY_SIZE - 1));
-    assertThat(disks.stream().sorted(DrbdSettings.order(Formats.RESYNC_BY_SIZE)))
+    assertThat(disks.stream().sorted(DrbdSettings.order()))
         .extracting(ManagedVolume::minor)
         .containsExactly(101, 102, 100);
   }

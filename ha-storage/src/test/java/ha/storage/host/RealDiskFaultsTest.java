@@ -16,7 +16,6 @@ import ha.agents.command.CommandOutcome;
 import ha.agents.drbd.DrbdAgent;
 import ha.host.drbd.DrbdDriver;
 import ha.jobs.TestLeader;
-import ha.model.Formats;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Term;
@@ -262,8 +261,7 @@ final class RealDiskFaultsTest {
 
     monitor(601);
     awaitState("100: cs:SyncSource");
-    new DrbdSettings(alice, ALICE, ResyncRates.DEFAULT)
-        .updateKernel(DB, ALL, Formats.RESYNC_BY_SIZE);
+    new DrbdSettings(alice, ALICE, ResyncRates.DEFAULT).updateKernel(DB, ALL);
     assertThat(alice.must("drbdadm resume-sync db; drbdadm cstate db")).isEqualTo("PausedSyncS");
     reconcile(WEB, ResyncRates.DEFAULT);
     awaitState("(?s)UpToDate/UpToDate.*UpToDate/UpToDate");
@@ -301,7 +299,7 @@ final class RealDiskFaultsTest {
     for (EmulatedHost host : hosts) {
       DrbdSettings settings = new DrbdSettings(host, host.name, rates);
       settings.updateFile(volume, () -> true);
-      settings.updateKernel(volume, ALL, Formats.RESYNC_BY_SIZE);
+      settings.updateKernel(volume, ALL);
     }
   }
 

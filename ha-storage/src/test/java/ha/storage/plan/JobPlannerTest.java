@@ -101,6 +101,7 @@ final class JobPlannerTest {
   @Test
   void refusesAnAbsentPeer() {
     leader.members.remove(BOB);
+    leader.lost.add(BOB);
     assertRefused(create("web", GIB), "bob is offline");
   }
 
@@ -211,19 +212,6 @@ final class JobPlannerTest {
     assertRefused(new VolumeRequest.RepairVolume(WEB, Optional.of(BOB)), "which is on alice");
     leader.states.put(List.of(WEB, BOB), ResourceStatus.State.PROMOTED);
     assertRefused(new VolumeRequest.RepairVolume(WEB, Optional.empty()), "exactly one Primary");
-  }
-
-  @Test
-  void plansNoNewStepsForOlderDaemons() throws Refusal {
-    createWebInSync();
-    leader.upgraded = false;
-    assertRefused(new VolumeRequest.RepairVolume(WEB, Optional.empty()), "newer version");
-    assertRefused(new VolumeRequest.ReplaceDisk(WEB, BOB, DISK), "still uses its disk");
-    submit(new VolumeRequest.GrowVolume(WEB, 2 * GIB));
-    assertThat(leader.job().plan().steps())
-        .extracting(JobStep::action)
-        .containsExactly(
-            JobAction.EXTEND, JobAction.RESIZE, JobAction.RECORD, JobAction.WAIT_UNTIL_SYNCED);
   }
 
   @ParameterizedTest

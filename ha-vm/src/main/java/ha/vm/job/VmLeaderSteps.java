@@ -51,11 +51,11 @@ public final class VmLeaderSteps {
   /** For a job that was planned before format 7. */
   private List<LedgerEntry> addInline(ManagedVolume volume) throws Refusal {
     new VolumeResources(context, volume).requireNoUsers();
+    VmResource.requireFreeName(context, name);
     List<LedgerEntry> entries = new ArrayList<>(initialRole());
     entries.addAll(
         step.configure(
-            new VmResource(context, job.plan().vm().orElseThrow(), volume)
-                .addedTo(context.yaml())));
+            new VmResource(job.plan().vm().orElseThrow(), volume).addedTo(context.yaml())));
     return entries;
   }
 

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Adds a new VM to the text of the configuration. */
-public record VmResource(JobContext context, PlannedVm vm, ManagedVolume volume) {
+/** Adds a VM with an inline definition to the text of the configuration. */
+public record VmResource(PlannedVm vm, ManagedVolume volume) {
 
   public static void requireFreeName(JobContext context, ResourceId name) throws Refusal {
     if (context.defines(name)) {
@@ -27,7 +27,6 @@ public record VmResource(JobContext context, PlannedVm vm, ManagedVolume volume)
 
   /** {@code yaml} already has the volume. */
   public String addedTo(String yaml) throws Refusal {
-    requireFreeName(context, vm.name());
 
     try {
       return YamlEdit.of(yaml)

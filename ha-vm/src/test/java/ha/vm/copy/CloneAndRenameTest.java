@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.Refusal;
-import ha.api.RequestError;
 import ha.api.job.VolumeRequest;
 import ha.jobs.JobLocks;
 import ha.jobs.JobTypes;
@@ -55,7 +54,6 @@ final class CloneAndRenameTest {
 
   @BeforeEach
   void createTheOriginal() throws Refusal {
-    cluster.leader.newestFormat = true;
     cluster.create(WEB);
   }
 
@@ -161,20 +159,9 @@ final class CloneAndRenameTest {
   }
 
   @Test
-  void aCloudInitChangeWaitsUntilItCanReachTheGuest() throws Refusal {
+  void aCloudInitChangeReachesTheSeed() throws Refusal {
     VolumeRequest change =
         VolumeRequest.ChangeVm.of(WEB, Map.of("cloud-init.address", "10.0.0.7/24"), List.of());
-    cluster.leader.newestFormat = false;
-    cluster.leader.singleReplicas = true; // Format 8.
-
-    assertThatThrownBy(() -> cluster.submit(change))
-        .isInstanceOfSatisfying(
-            Refusal.class, e -> assertThat(e.error().is(RequestError.UPGRADE_REQUIRED)).isTrue());
-    cluster.submit(
-        VolumeRequest.ChangeVm.of(WEB, Map.of("networks.lan.mac", "52:54:00:01:02:03"), List.of()));
-    assertThat(cluster.finish().state()).isEqualTo(JobState.DONE);
-
-    cluster.leader.newestFormat = true;
     cluster.submit(change);
     cluster.finish();
     assertThat(cluster.volume(WEB).seed().orElseThrow().files().toString()).contains("10.0.0.7");

@@ -92,7 +92,6 @@ final class RenameReferencesTest {
 
   private JobAnswer rename(String name, String yaml) throws Refusal {
     ResourceId vm = new ResourceId(name);
-    cluster.leader.newestFormat = true;
     cluster.leader.configure(TestLeader.YAML + yaml);
     cluster.create(vm);
     cluster.stop(vm);

@@ -2,7 +2,6 @@ package ha.vm.drill;
 
 import static ha.jobs.TestLeader.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.Refusal;
 import ha.api.StatusProblem;
@@ -12,7 +11,6 @@ import ha.jobs.TestLeader;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.JobAction;
-import ha.model.job.JobStep;
 import ha.model.job.PatchDetail;
 import ha.model.job.RehearsalResult;
 import ha.model.job.RehearsalResult.RehearsalOutcome;
@@ -37,9 +35,7 @@ final class RehearsalJobsTest {
   private final VmCluster cluster = servers.cluster;
   private final TestLeader leader = servers.leader;
 
-  RehearsalJobsTest() throws Refusal {
-    leader.rehearsals = true;
-  }
+  RehearsalJobsTest() throws Refusal {}
 
   @Test
   void aRehearsalChangesNeitherTheConfigurationNorTheVolumes() throws Refusal {
@@ -142,16 +138,6 @@ final class RehearsalJobsTest {
       servers.run();
     }
     assertThat(servers.job().cause()).contains("the rehearsal has not ended");
-  }
-
-  @Test
-  void anOlderFormatDoesNotRehearse() throws Refusal {
-    leader.rehearsals = false;
-    assertThatThrownBy(() -> cluster.submit(REHEARSE)).isInstanceOf(Refusal.class);
-    servers.start(PATCH);
-    assertThat(servers.job().plan().steps())
-        .extracting(JobStep::action)
-        .doesNotContain(JobAction.WAIT_FOR_REHEARSAL);
   }
 
   private void configure(String value) {

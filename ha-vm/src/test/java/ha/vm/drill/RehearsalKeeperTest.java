@@ -9,7 +9,6 @@ import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VolumeRequest;
 import ha.host.schedule.CoreSnapshot;
 import ha.jobs.TestLeader;
-import ha.model.Formats;
 import ha.model.Term;
 import ha.model.job.JobAction;
 import ha.model.ledger.Rehearsals;
@@ -42,7 +41,6 @@ final class RehearsalKeeperTest {
   private boolean stopHangs;
 
   RehearsalKeeperTest() throws Exception {
-    leader.rehearsals = true;
     servers.start(new VolumeRequest.Rehearse());
     SimulatedLvm.Group group = host.lvm.addGroup("vg0", "/dev/sdb", 1L << 30);
     host.drbd.load("8.4.11");
@@ -137,7 +135,7 @@ final class RehearsalKeeperTest {
             leader.record,
             Optional.of(leader.context().definitions()),
             Term.NONE,
-            Formats.REHEARSALS,
+            leader.context().format(),
             true,
             true,
             true,

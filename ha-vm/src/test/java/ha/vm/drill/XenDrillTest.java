@@ -18,7 +18,6 @@ import ha.api.job.VolumeRequest;
 import ha.host.domain.VmRenderer;
 import ha.host.schedule.CoreSnapshot;
 import ha.jobs.TestLeader;
-import ha.model.Formats;
 import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.job.DrillDetail;
@@ -61,8 +60,6 @@ final class XenDrillTest {
   private final SimulatedHost bob = dom0();
 
   XenDrillTest() throws Exception {
-    leader.newestFormat = true;
-    leader.rehearsals = true;
     cluster.create(VmCluster.WEB);
   }
 
@@ -101,7 +98,7 @@ final class XenDrillTest {
             leader.record,
             Optional.empty(),
             Term.NONE,
-            Formats.REHEARSALS,
+            leader.context().format(),
             true,
             true,
             true,

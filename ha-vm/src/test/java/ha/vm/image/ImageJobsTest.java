@@ -63,7 +63,6 @@ final class ImageJobsTest {
 
   @BeforeEach
   void writeAnIso() throws IOException {
-    leader.singleReplicas = true;
     new Random(1).nextBytes(content);
     System.arraycopy("CD001".getBytes(StandardCharsets.US_ASCII), 0, content, 32769, 5);
     Files.write(source(), content);
@@ -272,8 +271,6 @@ final class ImageJobsTest {
     assertRefused(add(NAME, Optional.empty()), "not an ISO");
     Files.delete(source());
     assertRefused(add(NAME, Optional.empty()), "does not exist");
-    leader.singleReplicas = false;
-    assertRefused(add(NAME, Optional.empty()), "until every node runs a newer version");
   }
 
   @Test

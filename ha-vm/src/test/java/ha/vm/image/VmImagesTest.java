@@ -44,7 +44,6 @@ final class VmImagesTest {
 
   @BeforeEach
   void fillTheLibrary() {
-    leader.singleReplicas = true;
     has("debian.iso", ALICE, BOB);
     has("debian.qcow2", ALICE, BOB);
     has("new.iso", ALICE);

@@ -35,6 +35,7 @@ import ha.model.vm.DiskImage;
 import ha.model.vm.HostReport;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
+import ha.vm.InlineVmFixture;
 import ha.vm.VmCluster;
 import ha.vm.feature.VmFeature;
 import java.util.Collections;
@@ -84,17 +85,18 @@ final class CreateVmTest {
 
   @Test
   void copiesTheImageOnItsNodeAndStartsTheVm() throws Refusal {
-    leader.typedVms = false;
+
     submit(false);
     assertThat(leader.job().plan().steps())
-        .contains(new JobStep(JobAction.COPY_IMAGE, DISK, List.of(BOB)))
+        .anyMatch(
+            step -> step.action() == JobAction.COPY_IMAGE && step.nodes().equals(List.of(BOB)))
         .extracting(JobStep::action)
         .containsSubsequence(
             JobAction.CHECK_SSH,
             JobAction.INITIALIZE,
             JobAction.COPY_IMAGE,
             JobAction.PROTECT,
-            JobAction.ADD_VM);
+            JobAction.RECORD_VM);
     assertThat(finish().step().orElseThrow().action()).isEqualTo(JobAction.WAIT_UNTIL_VM_STARTED);
     leader.states.put(List.of(new ResourceId("web"), ALICE), State.STARTED);
     assertThat(finish().state()).isEqualTo(JobState.DONE);
@@ -138,13 +140,9 @@ final class CreateVmTest {
     cloudInit =
         Optional.of(
             new CloudInitSettings(none, List.of(KEY + (char) 0xffff), none, none, List.of()));
-    for (boolean typed : List.of(false, true)) {
-      leader.typedVms = typed;
-      JobPlan plan = submit(true).job().orElseThrow().plan();
-
-      assertThat(plan.volumes().getFirst().seed().orElseThrow().files().get("user-data"))
-          .contains(Json.text(KEY));
-    }
+    JobPlan plan = submit(true).job().orElseThrow().plan();
+    assertThat(plan.volumes().getFirst().seed().orElseThrow().files().get("user-data"))
+        .contains(Json.text(KEY));
   }
 
   @Test
@@ -197,7 +195,7 @@ final class CreateVmTest {
 
   @Test
   void aVolumeGetsOnlyOneVm() throws Refusal {
-    leader.typedVms = false;
+
     start = false;
     submit(false);
     assertThat(finish().state()).isEqualTo(JobState.DONE);
@@ -214,7 +212,7 @@ final class CreateVmTest {
     leader.configure(leader.yaml().substring(0, leader.yaml().indexOf("\n  web:") + 1));
     assertThat(submit(true).job().orElseThrow().plan().steps())
         .extracting(JobStep::action)
-        .containsExactly(JobAction.ADD_VM);
+        .containsExactly(JobAction.VALIDATE_VM, JobAction.RECORD_VM);
     assertThat(definition()).contains(mac);
   }
 
@@ -279,15 +277,11 @@ final class CreateVmTest {
 
   @Test
   void anOldVmDoesNotOwnANewVolumeOfTheSameName() throws Refusal {
-    leader.typedVms = false;
-    start = false;
-    submit(false);
-    finish();
+    createInlineVm();
     String old = leader.yaml();
     leader.configure(TestLeader.YAML);
     leader.commit(List.of(new LedgerEntry.VolumeChanged(leader.now, DISK, Optional.empty())));
-    submit(false);
-    finish();
+    createInlineVm();
     assertThat(ownVolumes()).extracting(ManagedVolume::minor).containsExactly(101);
     assertThat(conflicts()).isEmpty();
 
@@ -320,6 +314,13 @@ final class CreateVmTest {
     return VolumeOwnership.conflicts(leader.context().definitions(), leader.record).stream()
         .map(VolumeConflict::text)
         .toList();
+  }
+
+  private void createInlineVm() throws Refusal {
+    ResourceId vm = new ResourceId(name);
+    submit(InlineVmFixture.volumeOf(vm), false);
+    finish();
+    InlineVmFixture.define(leader, vm);
   }
 
   private void useIso() {
@@ -383,6 +384,10 @@ final class CreateVmTest {
   }
 
   private JobAnswer submit(boolean dryRun) throws Refusal {
+    return submit(request(), dryRun);
+  }
+
+  private JobAnswer submit(VolumeRequest request, boolean dryRun) throws Refusal {
     var alice =
         new HypervisorFacts(
             List.of("mail"),
@@ -408,7 +413,7 @@ final class CreateVmTest {
             List.of(),
             Optional.empty());
     return leader.submit(
-        request(),
+        request,
         dryRun,
         List.of(
             VmCluster.host(

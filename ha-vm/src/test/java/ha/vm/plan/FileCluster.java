@@ -67,7 +67,6 @@ public final class FileCluster {
 
   public FileCluster(String type, long bytes) {
     files = new SimulatedFileSystem("/srv/xen", type, bytes);
-    leader.rehearsals = true;
     leader.configure(YAML.formatted(type));
     for (NodeName node : leader.members) {
       SimulatedHost host = new SimulatedHost();

@@ -136,13 +136,6 @@ final class FirmwareJobsTest {
   }
 
   @Test
-  void anOlderFormatAllowsOnlyDebiansFirmware() {
-    offer(FEDORA);
-    cluster.leader.rehearsals = false;
-    assertThatThrownBy(() -> cluster.create(WEB)).hasMessageContaining("but alice has");
-  }
-
-  @Test
   void debiansFirmwareIsStoredAsInEarlierVersions() throws Refusal {
     offer(FEDORA);
     cluster.firmwarePackages = List.of(FirmwarePackage.values());
@@ -152,7 +145,6 @@ final class FirmwareJobsTest {
   private void offer(UefiFirmware firmware) {
     cluster.firmwarePackages = List.of(FirmwarePackage.SWTPM, FirmwarePackage.SWTPM_TOOLS);
     cluster.otherFirmware = Optional.of(firmware);
-    cluster.leader.rehearsals = true; // Format 10.
   }
 
   @Test

@@ -52,19 +52,13 @@ final class OneServerTest {
   private boolean bobIsBlank;
 
   @BeforeEach
-  void upgrade() {
-    leader.singleReplicas = true;
-  }
+  void upgrade() {}
 
   @Test
-  void needsAConfirmationAndTheFormat() {
+  void needsAConfirmation() {
     leader.members.remove(BOB);
     leader.lost.add(BOB);
     assertThatThrownBy(() -> submit(CREATE)).hasMessageContaining("not confirmed");
-    leader.lost.clear();
-    leader.singleReplicas = false;
-    assertThatThrownBy(() -> submit(CREATE)).hasMessageContaining("bob is offline");
-    assertThatThrownBy(() -> submit(REPLICATE)).hasMessageContaining("newer version");
   }
 
   @Test

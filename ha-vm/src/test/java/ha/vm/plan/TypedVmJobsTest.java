@@ -39,6 +39,7 @@ import ha.model.vm.HypervisorType;
 import ha.model.vm.PlannedVm;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
+import ha.vm.InlineVmFixture;
 import ha.vm.VmCluster;
 import ha.vm.feature.VmFeature;
 import ha.vm.job.VmJobs;
@@ -334,11 +335,9 @@ final class TypedVmJobsTest {
 
   @Test
   void aConversionKeepsTheOptions() throws Refusal {
-    leader.typedVms = false;
-    submit(command("web", Optional.empty()));
+    submit(InlineVmFixture.volumeOf(WEB));
     finish();
-    assertThatThrownBy(() -> submit(new ConvertVm(WEB))).hasMessageContaining("newer version");
-    leader.typedVms = true;
+    InlineVmFixture.define(leader, WEB);
     leader.configure(leader.yaml() + "    prefers: {bob: 50}\n");
     submit(new ConvertVm(WEB));
     assertThat(finish().state()).isEqualTo(JobState.DONE);
@@ -366,6 +365,7 @@ final class TypedVmJobsTest {
     submit(ChangeVm.of(WEB, Map.of(), List.of("disks.data")));
     finish();
     leader.members.remove(BOB);
+    leader.lost.add(BOB);
     for (ChangeVm change :
         List.of(
             set("discard", "true"),

@@ -47,6 +47,7 @@ final class PatchJobsTest {
   PatchJobsTest() throws Refusal {
     servers = new ServerJobFixture();
     leader = servers.leader;
+    servers.turnRehearsalsOff();
   }
 
   @ParameterizedTest

@@ -46,8 +46,11 @@ public final class ServerJobFixture implements MovePlanner {
   private JobContext base = leader.context();
 
   public ServerJobFixture() throws Refusal {
-    leader.newestFormat = true;
     cluster.create(WEB);
+  }
+
+  public void turnRehearsalsOff() {
+    leader.configure(leader.yaml().replace("cluster: {", "cluster: {rehearsal: off, "));
   }
 
   public static VolumeRequest drill(boolean powerOff, boolean acceptRisk) {

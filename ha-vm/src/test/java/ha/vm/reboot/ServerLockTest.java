@@ -37,6 +37,7 @@ final class ServerLockTest {
   ServerLockTest() throws Refusal {
     servers = new ServerJobFixture();
     leader = servers.leader;
+    servers.turnRehearsalsOff();
   }
 
   static List<Named<VolumeRequest>> holders() {

@@ -54,9 +54,7 @@ final class ReplacementJobsTest {
   private Optional<String> diskObstacle = Optional.empty();
   private boolean blank;
 
-  ReplacementJobsTest() throws Refusal {
-    leader.rehearsals = true;
-  }
+  ReplacementJobsTest() throws Refusal {}
 
   @Test
   void theServersAreLockedOnlyUntilTheOldOneIsOff() throws Refusal {
@@ -232,13 +230,11 @@ final class ReplacementJobsTest {
   }
 
   @Test
-  void aLostServerAndAnOlderFormatAreRefused() {
+  void aLostServerIsRefused() {
     leader.members.remove(BOB);
     leader.lost.add(BOB);
     leader.commit(List.of(new LedgerEntry.NodeLeft(leader.now, BOB, new Incarnation(1))));
     assertThatThrownBy(() -> submit(REPLACE)).hasMessageContaining("not confirmed");
-    leader.rehearsals = false;
-    assertThatThrownBy(() -> submit(REPLACE)).hasMessageContaining("newer version");
   }
 
   private void snapshotOnlyOnBob() {

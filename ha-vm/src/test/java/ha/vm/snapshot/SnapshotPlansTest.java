@@ -67,7 +67,6 @@ final class SnapshotPlansTest {
 
   @BeforeEach
   void createVmAndSnapshot() throws Refusal {
-    leader.singleReplicas = true;
     leader.configure(
         TestLeader.YAML
             + """
@@ -91,8 +90,6 @@ final class SnapshotPlansTest {
     assertRefused(new RollBackSnapshot(WEB, "old", Optional.of("other"), false), "was replaced");
     run(new CreateSnapshot(WEB, "new"));
     assertRefused(new CreateSnapshot(WEB, "third"), "already has 2 snapshots");
-    leader.singleReplicas = false;
-    assertRefused(ROLLBACK, "newer version");
   }
 
   @Test
@@ -167,7 +164,6 @@ final class SnapshotPlansTest {
 
   @Test
   void aRollbackReservesSpaceForTheOtherSnapshotBeforeItStopsTheVm() throws Refusal {
-    leader.newestFormat = true;
     run(new CreateSnapshot(WEB, "keep"));
 
     assertThat(submit(ROLLBACK, true).job().orElseThrow().plan().steps())

@@ -248,7 +248,6 @@ final class SnapshotsLab extends EmulatedPair {
   }
 
   private void createVm() throws Exception {
-    leader.singleReplicas = true;
     submit(
         new VolumeRequest.CreateVolume(
             DISK, 8 * MIB, disk("/dev/vdb"), Optional.empty(), Optional.empty()));

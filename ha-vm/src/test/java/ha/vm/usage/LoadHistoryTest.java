@@ -130,7 +130,6 @@ final class LoadHistoryTest {
                 + "vms:\n"
                 + "  web: {disks: {root: {size: 1G}}}\n"
                 + "  next: {disks: {root: {size: 1G}}}\n");
-    cluster.leader.newestFormat = true;
     ResourceId web = cluster.create(VmCluster.WEB).name();
     ResourceId next = cluster.create(new ResourceId("next")).name();
     Instant now = Instant.now();

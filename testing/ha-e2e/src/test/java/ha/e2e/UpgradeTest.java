@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ClusterStatus;
 import ha.api.Order;
 import ha.api.ResourceStatus;
+import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.snapshot.Standing;
 import ha.testing.Slow;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Slow
 class UpgradeTest {
   @RegisterExtension
-  static final ClusterGuard GUARD = new ClusterGuard(2, Site.Fencing.BMC, node -> node.knows(0));
+  static final ClusterGuard GUARD =
+      new ClusterGuard(2, Site.Fencing.BMC, node -> node.knows(Build.OLDEST));
 
   @Test
   void daemonsAreReplacedUnderWhatRuns(TestCluster cluster) {
@@ -62,7 +64,7 @@ class UpgradeTest {
   }
 
   private static boolean isRaised(String line) {
-    return line.contains("the cluster works in format 1");
+    return line.contains("format " + Build.NEWEST);
   }
 
   private static void replace(TestCluster cluster, TestNode node) {
@@ -84,7 +86,7 @@ class UpgradeTest {
         .extracting(ResourceStatus.Instance::node)
         .containsExactly(Optional.of(new NodeName(home)));
 
-    node.knows(1);
+    node.knows(Build.NEWEST);
     node.startDaemon();
 
     cluster.awaitWhole();

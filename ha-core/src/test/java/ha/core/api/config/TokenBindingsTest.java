@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.Refusal;
 import ha.api.job.VolumeRequest;
 import ha.jobs.TestLeader;
-import ha.model.Formats;
 import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
 import ha.model.ledger.ApiToken;
@@ -35,11 +34,9 @@ final class TokenBindingsTest {
                 next: {disks: {root: {size: 1G}}}
               """);
   private final TestLeader leader = cluster.leader;
-  private int format = Formats.VM_IDS;
 
   @BeforeEach
   void createBoth() throws Refusal {
-    leader.newestFormat = true;
     cluster.create(WEB);
     cluster.create(NEXT);
     commit(
@@ -63,17 +60,6 @@ final class TokenBindingsTest {
     rename(NEXT, WEB);
 
     assertThat(accepted()).map(ApiToken::vms).containsExactly(List.of(OLD));
-  }
-
-  @Test
-  void itIsRevokedIfTheFormatHasNoIds() throws Refusal {
-    format = Formats.VM_TOKENS;
-    rename(NEXT, OLD);
-    assertThat(accepted()).hasSize(1);
-
-    rename(WEB, NEXT);
-
-    assertThat(leader.record.consoleAccess().tokens()).isEmpty();
   }
 
   @Test
@@ -114,7 +100,7 @@ final class TokenBindingsTest {
   }
 
   private void bind(String yaml) {
-    new TokenBindings(leader.context().definitions(), leader.record, format)
+    new TokenBindings(leader.context().definitions(), leader.record)
         .before(YamlReader.definitionsIn("cluster.yaml", yaml).orElseThrow())
         .forEach(this::commit);
   }

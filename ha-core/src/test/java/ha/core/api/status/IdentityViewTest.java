@@ -126,7 +126,6 @@ final class IdentityViewTest extends HandlerScene {
     LevelEvidence suspected =
         LevelEvidence.NEW.seenOn().failed(DeviceFault.of(DeviceFault.Kind.SWAPPED, ALICE));
     share(suspected);
-    assertThat(error(order(clear, leadingIn(4))).message()).contains("on every node");
 
     entries(clear).forEach(this::commit);
 

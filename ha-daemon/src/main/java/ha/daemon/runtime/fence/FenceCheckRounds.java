@@ -131,8 +131,8 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
 
   /** A busy device is not reported, because other members may be checking it at the same time. */
   @Override
-  public synchronized void early(NodeName node, boolean shared) {
-    if (others.contains(node) && (turn < PROMPT || leads || !shared)) {
+  public synchronized void early(NodeName node) {
+    if (others.contains(node) && (turn < PROMPT || leads)) {
       boolean few = others.size() < ClusterSettings.FEW_NODES;
       Thread.ofVirtual()
           .name("fence-check-" + node)

@@ -69,13 +69,12 @@ final class SensorPolling implements AutoCloseable {
       Definitions definitions,
       ClusterRecord record,
       Map<DeviceId, ? extends FenceDevice> devices,
-      boolean withParts,
       MonoTime now) {
     HardwareSettings settings = HardwareSettings.of(definitions);
     Duration interval = settings.interval();
     Map<String, Polled> next = new TreeMap<>();
     if (settings.monitoring() && !definitions.witnesses().contains(self)) {
-      add(next, self, Source.KERNEL, now, () -> Sample.of(readKernel(withParts), interval));
+      add(next, self, Source.KERNEL, now, () -> Sample.of(readKernel(), interval));
       add(
           next,
           self,
@@ -89,12 +88,7 @@ final class SensorPolling implements AutoCloseable {
         BmcAssignment.of(node, definitions, record)
             .filter(bmc -> bmc.reader().equals(self) && !definitions.witnesses().contains(node))
             .ifPresent(bmc ->
-                add(
-                    next,
-                    node,
-                    Source.BMC,
-                    now,
-                    () -> read(bmc.device(), devices, interval, withParts)));
+                add(next, node, Source.BMC, now, () -> read(bmc.device(), devices, interval)));
       }
     }
     polls.values().forEach(unused -> unused.poll().stop());
@@ -126,30 +120,26 @@ final class SensorPolling implements AutoCloseable {
     next.put(attribute, new Polled(source, poll, read));
   }
 
-  private SensorReport readKernel(boolean withParts) {
-    SensorReport report = SensorReport.of(host.readKernel());
-    return withParts ? report.withParts(host.installedDisks(), List.of()) : report;
+  private SensorReport readKernel() {
+    return SensorReport.of(host.readKernel()).withParts(host.installedDisks(), List.of());
   }
 
   private Sample read(
-      DeviceId id,
-      Map<DeviceId, ? extends FenceDevice> devices,
-      Duration interval,
-      boolean withParts) {
+      DeviceId id, Map<DeviceId, ? extends FenceDevice> devices, Duration interval) {
     if (!(devices.get(id) instanceof BmcSensors bmc)) {
       return Sample.of(SensorReport.failed(self + " cannot use the fence device " + id), interval);
     }
-    return sample(bmc.readSensors(Deadline.after(SensorPoll.READ_TIMEOUT)), interval, withParts);
+    return sample(bmc.readSensors(Deadline.after(SensorPoll.READ_TIMEOUT)), interval);
   }
 
-  static Sample sample(BmcSensors.Result result, Duration interval, boolean withParts) {
+  static Sample sample(BmcSensors.Result result, Duration interval) {
     return switch (result) {
       case BmcSensors.Readings all when all.readings().isEmpty() ->
           Sample.of(
               SensorReport.failed("the BMC lists no power supply, fan or temperature"), interval);
       case BmcSensors.Readings all -> {
         SensorReport report = SensorReport.of(all.readings());
-        yield Sample.of(withParts ? report.withParts(List.of(), all.groups()) : report, interval);
+        yield Sample.of(report.withParts(List.of(), all.groups()), interval);
       }
       case BmcSensors.PoweredOff _ ->
           Sample.of(

@@ -194,7 +194,7 @@ class FenceCheckRoundsTest {
     meanwhile = () -> checked.add(true);
     rounds.use(ConfigLoader.recorded(YAML).orElseThrow());
 
-    rounds.early(new NodeName("bob"), true);
+    rounds.early(new NodeName("bob"));
 
     assertThat(checked.poll(1, TimeUnit.MINUTES)).isTrue();
   }

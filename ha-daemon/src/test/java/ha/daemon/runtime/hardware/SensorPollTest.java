@@ -52,7 +52,7 @@ class SensorPollTest {
       poll.tick(
           () -> {
             reads++;
-            return SensorPolling.sample(result, INTERVAL, false);
+            return SensorPolling.sample(result, INTERVAL);
           },
           allowed,
           second(i));
@@ -143,7 +143,7 @@ class SensorPollTest {
   @Test
   void aBmcWithoutSensorsIsReported() {
     var nothing = new BmcSensors.Readings(List.of(), List.of());
-    assertThat(SensorPolling.sample(nothing, INTERVAL, true).report().orElseThrow())
+    assertThat(SensorPolling.sample(nothing, INTERVAL).report().orElseThrow())
         .contains("lists no power supply");
   }
 }

@@ -80,16 +80,14 @@ class HostMonitorTest {
   }
 
   @Test
-  void eachChangeIsReportedOnceAndNeverToAnOlderLeader() {
+  void eachChangeIsReportedOnce() {
     HostMonitor watch = new HostMonitor(new StateDiskCheck(STATE), events::add);
     watch.ledgerWritten(Optional.of(new FileSystemException("log", null, "Read-only file system")));
-    watch.tick(HostProblem.FORMAT - 1, NOW);
-    assertThat(events).isEmpty();
 
-    watch.tick(HostProblem.FORMAT, NOW);
-    watch.tick(HostProblem.FORMAT, NOW);
+    watch.tick(NOW);
+    watch.tick(NOW);
     watch.ledgerWritten(Optional.empty());
-    watch.tick(HostProblem.FORMAT, NOW);
+    watch.tick(NOW);
 
     assertThat(events)
         .map(e -> ((CoreEvent.AttributeSet) e).value().flatMap(HostProblem::read))

@@ -1,5 +1,6 @@
 package ha.simulation.cluster;
 
+import ha.api.Refusal;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages;
 import ha.api.job.VmHost;
@@ -8,8 +9,13 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
+import ha.model.vm.PlannedVm;
+import ha.model.vm.VmPlatform;
 import ha.model.vm.VmSpec;
+import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
+import ha.vm.InlineVms;
+import ha.vm.job.VmResource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,10 +76,40 @@ public enum VolumeWorkload {
     return job(pair, Map.of(VmSpec.START_ON, pair.getFirst().value()));
   }
 
+  /** The job that creates only the volume, for {@link #withInlineVm}. */
+  public JobMessages.JobSubmission volumeJob(List<NodeName> pair) {
+    return submission(
+        new VolumeRequest.CreateVolume(
+            volume(), GIB, blankDisks(pair), Optional.empty(), Optional.empty()),
+        pair);
+  }
+
+  /** Adds the VM to the configuration as the releases before 1.0.0 did. */
+  public String withInlineVm(String yaml, ManagedVolume disk) {
+    ResourceId name = new ResourceId(user);
+    var spec =
+        new VmSpec(
+            List.of(InlineVms.DISK),
+            List.of(InlineVms.NETWORK),
+            false,
+            new TreeMap<>(Map.of("memory", "1GiB", "cpus", "1", "networks.lan.bridge", "br0")));
+    var platform = new VmPlatform("pc-q35-7.2", "qemu64", List.of());
+    String definition = InlineVms.definition(InlineVms.record(name, spec, platform, disk));
+    var vm = new PlannedVm(name, HypervisorType.KVM, definition, Optional.empty(), true);
+    try {
+      return new VmResource(vm, disk).addedTo(yaml);
+    } catch (Refusal e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static VolumeRequest.StorageTarget blankDisks(List<NodeName> pair) {
+    return new VolumeRequest.StorageTarget(
+        pair, Optional.empty(), new TreeMap<>(Map.of("*", "/dev/sdb")), Optional.empty());
+  }
+
   private JobMessages.JobSubmission job(List<NodeName> pair, Map<String, String> settings) {
-    VolumeRequest.StorageTarget disks =
-        new VolumeRequest.StorageTarget(
-            pair, Optional.empty(), new TreeMap<>(Map.of("*", "/dev/sdb")), Optional.empty());
+    VolumeRequest.StorageTarget disks = blankDisks(pair);
     VolumeRequest request =
         switch (this) {
           case VM, SECOND_VM, THIRD_VM ->
