@@ -145,7 +145,7 @@ def first_look(run: Run) -> None:
     run.say("creating the cluster")
     vm_tutorial.init_and_join(run.lab)
     run.say(f"creating the VM {VM}")
-    failure_setups.create_vm(run.lab, VM, "tiny.qcow2", "--disk /dev/vda")
+    failure_setups.create_vm(run.lab, VM, "tiny.qcow2", "--physical-disk /dev/vda")
 
 
 scenario("first-look", hosts=STOCK)(first_look)

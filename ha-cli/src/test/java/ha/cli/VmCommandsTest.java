@@ -12,8 +12,6 @@ import ha.api.ResourceStatus;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.ManagedVolumeList;
-import ha.api.job.VmResizePlan;
-import ha.api.job.VmResizeRequest;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.AdoptVm;
 import ha.api.job.VolumeRequest.ApplyVm;
@@ -158,8 +156,7 @@ class VmCommandsTest extends CommandTest {
   @Test
   void thePowerCommandsAreThoseOfAnyResource() {
     for (String line :
-        List.of(
-            "start vm1", "stop vm1 --force", "restart vm1", "migrate vm1 --to alice", "move vm1")) {
+        List.of("start vm1", "stop vm1 --force", "restart vm1", "migrate vm1 --to alice")) {
       int before = orders().size();
       Run general = run().hactl((line + " --yes --no-wait").split(" ", -1));
       List<Order> expected = orders().subList(before, orders().size());
@@ -181,7 +178,8 @@ class VmCommandsTest extends CommandTest {
                 + "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
                 + " me\r\n");
     assertThat(
-            vm("create web --image /var/tmp/d.QCOW2 --disk 40G --disk bob=/dev/sdb --ssh-key "
+            vm("create web --image /var/tmp/d.QCOW2 --disk 40G --physical-disk bob=/dev/sdb"
+                    + " --ssh-key "
                     + key)
                 .code())
         .isZero();
@@ -224,17 +222,7 @@ class VmCommandsTest extends CommandTest {
   }
 
   @Test
-  void resizeAppliesTheDaemonsEditToItsRevision() {
-    String edited = YAML.replace("2048", "8192");
-    daemon().on(Endpoints.PLAN_VM_RESIZE, _ -> new VmResizePlan(12, edited, 8L << 30, 4));
-    vm("resize vm1 --memory 8G --cpus 4");
-    assertThat(daemon().received(VmResizeRequest.class))
-        .containsExactly(
-            new VmResizeRequest(new ResourceId("vm1"), Optional.of(8L << 30), Optional.of(4)));
-    assertThat(commits()).containsExactly(edited);
-    assertThat(daemon().received(ApplyRequest.class))
-        .allMatch(r -> r.base().equals(Optional.of(12L)));
-
+  void resizeGrowsTheOnlyVolumeOfAResource() {
     vm("resize vm1 --disk +10G");
     assertThat(jobs()).containsExactly(new VolumeRequest.GrowVolume(DISK, 50L << 30));
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.Endpoints;
-import ha.api.job.VmResizeRequest;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.ApplyVm;
 import ha.api.job.VolumeRequest.ChangeVm;
@@ -186,7 +185,8 @@ final class VmJobsTest {
       case ADD_DISK -> ChangeVm.of(VM, Map.of("disks.data.size", "1G"), List.of());
       case DELETE_DISK ->
           new ChangeVm(VM, new TreeMap<>(), List.of("disks.data"), Optional.of("data"), false);
-      case RESIZE -> new VmResizeRequest(VM, Optional.empty(), Optional.of(4)).asChange();
+      case RESIZE ->
+          new ChangeVm(VM, new TreeMap<>(Map.of("cpus", "4")), List.of(), Optional.empty(), true);
       case REMOVE -> new RemoveVm(VM, List.of(cluster.record().volume(VOLUME).orElseThrow().id()));
     };
   }
