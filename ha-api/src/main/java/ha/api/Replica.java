@@ -88,6 +88,14 @@ public record Replica(
       return connection.equals("Connected");
     }
 
+    public boolean isPrimary() {
+      return role.equals("Primary");
+    }
+
+    public boolean isInSync() {
+      return isConnected() && disk.equals("UpToDate");
+    }
+
     /** True if StandAlone, after a split brain or a manual disconnect. DRBD will not reconnect. */
     public boolean isGivenUp() {
       return connection.equals("StandAlone");
@@ -187,16 +195,27 @@ public record Replica(
         .map(Integer::valueOf);
   }
 
+  Replica withMark() {
+    return new Replica(
+        node, device, role, disk, suspended, peers, current, bitmap, resync, stalled, true, stale);
+  }
+
+  boolean hasDisk() {
+    return !anyDiskIs("Diskless") && !disk.equals("Client");
+  }
+
+  /** True if it has peers, and is connected to all of them. */
+  boolean isConnected() {
+    return !peers.isEmpty() && peers.stream().allMatch(Peer::isConnected);
+  }
+
   public boolean isUpToDate() {
     return disk.equals("UpToDate");
   }
 
   /** True if this replica and all its peers are connected and up to date. */
   public boolean isInSync() {
-    return isUpToDate()
-        && !marked
-        && !peers.isEmpty()
-        && peers.stream().allMatch(peer -> peer.isConnected() && peer.disk().equals("UpToDate"));
+    return isUpToDate() && !marked && !peers.isEmpty() && peers.stream().allMatch(Peer::isInSync);
   }
 
   /** True if it is in sync and completes writes. A client, such as a tiebreaker, needs no disk. */
@@ -248,31 +267,5 @@ public record Replica(
   /** If the disks of a replica differ, {@link #disk} has the form {@code 0:UpToDate,1:Diskless}. */
   public boolean anyDiskIs(String state) {
     return disk.equals(state) || (disk + ",").contains(":" + state + ",");
-  }
-
-  /**
-   * Detects a split brain: two replicas have different data generations, each tracks changes for
-   * the other, and their connection is StandAlone.
-   */
-  public static Optional<String> splitBrain(List<Replica> sides) {
-    for (Replica a : sides) {
-      for (Replica b : sides) {
-        boolean apart =
-            !a.current().isEmpty() && !b.current().isEmpty() && !a.current().equals(b.current());
-        boolean both = !a.bitmap().isEmpty() && !b.bitmap().isEmpty();
-        boolean givenUp =
-            a.peers().stream().anyMatch(Peer::isGivenUp)
-                || b.peers().stream().anyMatch(Peer::isGivenUp);
-        if (a.node().compareTo(b.node()) < 0 && apart && both && givenUp) {
-          return Optional.of(
-              "split brain: the data was changed on "
-                  + a.node()
-                  + " and on "
-                  + b.node()
-                  + " while they were disconnected");
-        }
-      }
-    }
-    return Optional.empty();
   }
 }

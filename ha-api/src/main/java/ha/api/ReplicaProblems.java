@@ -6,7 +6,6 @@ import ha.model.Sizes;
 import ha.model.message.Fix;
 import ha.model.message.ProblemKind;
 import java.util.List;
-import java.util.Optional;
 
 /** Problems of replicated volumes. */
 public interface ReplicaProblems {
@@ -61,32 +60,6 @@ public interface ReplicaProblems {
 
   /** A volume cannot be promoted, because every available replica may lack writes. */
   record AllReplicasMarked(ResourceId resource) implements ProblemKind {
-    /** The problem, if it applies. A replica without a disk is not available. */
-    public static Optional<AllReplicasMarked> of(ResourceId resource, List<Replica> sides) {
-      List<Replica> available =
-          sides.stream()
-              .filter(side -> !side.anyDiskIs("Diskless") && !side.disk().equals("Client"))
-              .toList();
-      boolean mayBeInUse =
-          sides.stream()
-              .anyMatch(side ->
-                  side.stale().isPresent()
-                      || side.isPrimary()
-                      || side.peers().stream().anyMatch(peer -> peer.role().equals("Primary")));
-      // Replicas that have connected lose their marks automatically.
-      boolean recovering =
-          available.stream()
-              .anyMatch(side ->
-                  side.resync().isPresent()
-                      || side.peers().stream()
-                          .anyMatch(peer -> peer.isConnected() && peer.disk().equals("UpToDate")));
-      return available.isEmpty()
-              || mayBeInUse
-              || recovering
-              || !available.stream().allMatch(Replica::marked)
-          ? Optional.empty()
-          : Optional.of(new AllReplicasMarked(resource));
-    }
 
     @Override
     public String text() {

@@ -1,6 +1,7 @@
 package ha.backup;
 
 import ha.api.Replica;
+import ha.api.ReplicaSet;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.backup.BackupSettings;
@@ -11,7 +12,6 @@ import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Chooses between the two servers that could store the backup of a subject. */
 record BackupPlacement(BackupCoverage coverage, BackupSubject subject) {
@@ -32,7 +32,7 @@ record BackupPlacement(BackupCoverage coverage, BackupSubject subject) {
         status.flatMap(BackupStatus::failure).filter(failure -> failure.attempts() > 1).isPresent();
     return !tracksChanges() || (repeated && failed.isPresent())
         ? failed
-        : replicas().filter(replica -> !replica.isPrimary()).map(Replica::node).findFirst();
+        : replicas().nodes(replica -> !replica.isPrimary()).stream().findFirst();
   }
 
   /** The node that the planner will probably choose. */
@@ -47,22 +47,20 @@ record BackupPlacement(BackupCoverage coverage, BackupSubject subject) {
               Comparator.<NodeName, Boolean>comparing(node -> avoided.equals(Optional.of(node)))
                   .thenComparing(node -> !running.contains(node)));
     }
-    return coverage.volume(subject).isEmpty()
-        ? Optional.of(new NodeName(subject.name()))
-        : replicas()
-            .filter(replica -> replica.isPrimary() || replica.isInSync())
-            .min(
-                Comparator.<Replica, Boolean>comparing(
-                        replica -> avoided.equals(Optional.of(replica.node())))
-                    .thenComparing(Replica::isPrimary))
-            .map(Replica::node);
+    if (coverage.volume(subject).isEmpty()) {
+      return Optional.of(new NodeName(subject.name()));
+    }
+    ReplicaSet replicas = replicas();
+    return replicas.backupSources().stream()
+        .min(
+            Comparator.<NodeName, Boolean>comparing(node -> avoided.equals(Optional.of(node)))
+                .thenComparing(replicas.nodes(Replica::isPrimary)::contains));
   }
 
-  private Stream<Replica> replicas() {
-    return coverage.volume(subject).stream()
-        .flatMap(volume ->
-            volume.nodes().stream()
-                .flatMap(node ->
-                    Replica.of(coverage.record().attributes(), volume.name(), node).stream()));
+  private ReplicaSet replicas() {
+    return coverage
+        .volume(subject)
+        .map(volume -> ReplicaSet.lastReported(coverage.record(), volume.name(), volume.nodes()))
+        .orElse(ReplicaSet.EMPTY);
   }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.ApiError;
 import ha.api.Endpoints;
-import ha.api.ReplicatedVolumes;
+import ha.api.NodeAttributes;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobList;
 import ha.api.job.JobMessages.JobRequest;
@@ -34,7 +34,10 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,17 @@ class ReplaceServerTest extends CommandTest {
   }
 
   @Test
+  void aDisconnectedSecondaryDoesNotReplaceTheServer() {
+    SortedMap<NodeName, SortedMap<String, String>> reports = new TreeMap<>();
+    for (NodeName node : List.of(ALICE, BOB)) {
+      reportIn(reports, node, "disk=UpToDate peer=peer,Connecting,Unknown,DUnknown");
+    }
+    daemon().on(Endpoints.ATTRIBUTES, _ -> new NodeAttributes(reports));
+    assertThatThrownBy(init("--replace", "bob", "--yes")::prepare)
+        .hasMessageContaining("bob may have the only current data of web");
+  }
+
+  @Test
   void theLossesAreShownBeforeTheConfirmation() {
     daemon()
         .on(
@@ -150,9 +164,17 @@ class ReplaceServerTest extends CommandTest {
   }
 
   private void currentOn(NodeName... nodes) {
-    var volume =
-        new ReplicatedVolumes.Volume("web", List.of(ALICE, BOB), List.of(nodes), Optional.empty());
-    daemon().on(Endpoints.VOLUMES, _ -> new ReplicatedVolumes(List.of(volume)));
+    SortedMap<NodeName, SortedMap<String, String>> reports = new TreeMap<>();
+    for (NodeName node : List.of(ALICE, BOB)) {
+      String disk = List.of(nodes).contains(node) ? "UpToDate" : "Inconsistent";
+      reportIn(reports, node, "disk=" + disk + " peer=peer,Connected,Secondary,UpToDate");
+    }
+    daemon().on(Endpoints.ATTRIBUTES, _ -> new NodeAttributes(reports));
+  }
+
+  private static void reportIn(
+      Map<NodeName, SortedMap<String, String>> reports, NodeName node, String words) {
+    reports.put(node, new TreeMap<>(Map.of("drbd-web", "resource=web role=Secondary " + words)));
   }
 
   private void jobIs(Job job) {

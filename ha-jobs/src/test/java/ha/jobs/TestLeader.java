@@ -2,8 +2,10 @@ package ha.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.NodeAttributes;
 import ha.api.Refusal;
 import ha.api.Replica;
+import ha.api.ReplicaSet;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.State;
 import ha.api.job.HostInventory;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -97,6 +100,14 @@ public final class TestLeader {
     commit(List.of(new LedgerEntry.AttributeChanged(now, node, name, value, "agent")));
   }
 
+  /** Every member's report is current. Those of the other nodes have been dropped. */
+  public SortedMap<String, ReplicaSet> replicas() {
+    SortedMap<String, ReplicaSet> all = ReplicaSet.all(new NodeAttributes(record.attributes()));
+    all.replaceAll((name, _) -> ReplicaSet.lastReported(record, new ResourceId(name), members));
+    all.values().removeIf(ReplicaSet.EMPTY::equals);
+    return all;
+  }
+
   public JobContext context() {
     Set<NodeName> off = new TreeSet<>(List.of(ALICE, BOB));
     off.removeAll(members);
@@ -112,6 +123,7 @@ public final class TestLeader {
         true,
         (resource, node) ->
             states.getOrDefault(List.of(resource, node), ResourceStatus.State.STOPPED),
+        replicas(),
         (yaml, author, reason) -> {
           ReadResult read = new YamlReader(CronValidator.SHAPE_ONLY).read("cluster.yaml", yaml);
           assertThat(read.findings())

@@ -218,6 +218,7 @@ final class ToyCluster {
         off,
         settled,
         (_, _) -> state,
+        new TreeMap<>(),
         (yaml, author, reason) ->
             List.of(new LedgerEntry.DefinitionsApplied(now, yaml, author, reason)),
         format,

@@ -132,8 +132,11 @@ public class VmCluster {
   private void started(ResourceId user, ManagedVolume volume) {
     for (NodeName node : volume.nodes()) {
       String state =
-          "resource=%s role=%s disk=UpToDate peer=peer,Connected,Unknown,UpToDate"
-              .formatted(volume.name(), node.equals(ALICE) ? "Primary" : "Secondary");
+          "resource=%s role=%s disk=UpToDate peer=peer,Connected,%s,UpToDate"
+              .formatted(
+                  volume.name(),
+                  node.equals(ALICE) ? "Primary" : "Secondary",
+                  node.equals(ALICE) ? "Secondary" : "Primary");
       leader.agentReports(node, "drbd-" + volume.name(), Optional.of(state));
     }
     leader.states.put(List.of(user, ALICE), State.STARTED);

@@ -3,6 +3,7 @@ package ha.api.metrics;
 import ha.api.MetricFacts;
 import ha.api.NodeAttributes;
 import ha.api.Replica;
+import ha.api.ReplicaSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,13 +38,13 @@ final class ReplicaMetrics {
     MetricFamily redundant =
         families.gauge(
             "had_volume_in_sync", "1 if all replicas are known to be in sync and writable.");
-    Replica.all(new NodeAttributes(facts.attributes()))
+    ReplicaSet.all(new NodeAttributes(facts.attributes()))
         .values()
-        .forEach(sides -> {
-          for (Replica side : sides) {
+        .forEach(volume -> {
+          for (Replica side : volume.replicas()) {
             if (side.node().equals(facts.node()) && !side.device().isEmpty()) {
               known.add(side.stale().isEmpty(), "resource", side.device());
-              redundant.add(sides.stream().allMatch(Replica::isHealthy), "resource", side.device());
+              redundant.add(volume.isRedundant(), "resource", side.device());
             }
             if (side.node().equals(facts.node()) && side.stale().isEmpty()) {
               side(side, resources, connections);
@@ -54,7 +55,7 @@ final class ReplicaMetrics {
                   .flatMap(Replica.Resync::remaining)
                   .ifPresent(time ->
                       remaining.add(MetricFamilies.seconds(time), "resource", side.device()));
-              if (Replica.splitBrain(sides).isPresent()) {
+              if (volume.splitBrain().isPresent()) {
                 splitBrain.add(1, "resource", side.device(), "volume", "0");
               }
             }

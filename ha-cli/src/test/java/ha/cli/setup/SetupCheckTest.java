@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SetupCheckTest {
-  private static Definitions with(String more) {
+  private static Definitions with(String aliceFence, String bobFence) {
     return new YamlReader()
         .lenient()
         .read(
@@ -19,13 +19,14 @@ class SetupCheckTest {
             """
             cluster: {name: web}
             nodes:
-              alice: {links: [10.0.0.1], fence: [a]}
-              bob: {links: [10.0.0.2], fence: [b]}
+              alice: {links: [10.0.0.1], fence: [%s]}
+              bob: {links: [10.0.0.2], fence: [%s]}
             fence-devices:
               a: {agent: ipmi, address: 10.0.9.1, user: ha, password-file: a}
               b: {agent: ipmi, address: 10.0.9.2, user: ha, password-file: b}
+              slots: {agent: disk, device: /dev/sdb3}
             """
-                + more)
+                .formatted(aliceFence, bobFence))
         .definitions()
         .orElseThrow();
   }
@@ -54,12 +55,20 @@ class SetupCheckTest {
 
   @Test
   void itIsSaidWhatBmcsAloneCannotDo() {
-    assertThat(SetupCheck.limit(with(""), "bob"))
+    assertThat(SetupCheck.limit(with("a", "b"), "bob"))
         .hasSize(2)
         .first()
         .asString()
         .endsWith("hactl fence confirm bob");
-    assertThat(SetupCheck.limit(with("  slots: {agent: disk, device: /dev/sdb3}\n"), "bob"))
-        .isEmpty();
+    assertThat(SetupCheck.limit(with("a, slots", "b, slots"), "bob")).isEmpty();
+  }
+
+  @Test
+  void theWarningFollowsTheLevelsOfEachServer() {
+    assertThat(SetupCheck.limit(with("[a, slots]", "[b, slots]"), "bob")).hasSize(2);
+    assertThat(SetupCheck.limit(with("a", "b, slots"), "bob"))
+        .first()
+        .asString()
+        .endsWith("hactl fence confirm alice");
   }
 }

@@ -71,7 +71,7 @@ public record HangingDisks(ApiView view, Definitions definitions) {
 
   /** The servers with a current report of such a disk. */
   List<NodeName> nodes() {
-    return nodesIn(new ReplicaReports(view).all()).stream()
+    return nodesIn(Replica.all(new ReplicaReports(view).attributes())).stream()
         .filter(node -> view.record().override(view.fence(node, FenceMode.REBOOT).key()).isEmpty())
         .toList();
   }

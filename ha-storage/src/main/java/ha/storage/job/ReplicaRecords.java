@@ -1,6 +1,8 @@
 package ha.storage.job;
 
 import ha.api.Refusal;
+import ha.api.Replica;
+import ha.api.ReplicaSet;
 import ha.api.VolumeError;
 import ha.jobs.JobContext;
 import ha.jobs.LeaderStep;
@@ -20,12 +22,10 @@ import java.util.Optional;
 public record ReplicaRecords(JobContext context) {
   /** Only a replica that the cluster has promoted is proven to have every write (S15). */
   public void requireCurrent(ResourceId volume, NodeName node) throws Refusal {
+    ReplicaSet replicas = context.replicas(volume);
     if (!context.isPromoted(volume, node)
-        || context.isMarked(volume, node)
-        || context
-            .replica(volume, node)
-            .filter(own -> own.isUpToDate() && !own.isFrozen())
-            .isEmpty()) {
+        || !replicas.current().contains(node)
+        || replicas.nodes(Replica::isFrozen).contains(node)) {
       throw new Refusal(
           VolumeError.VOLUME_NOT_READY,
           "the replica of '" + volume + "' on " + node + " is not promoted and up to date",

@@ -63,8 +63,7 @@ public record VolumeReplication(
       }
     }
     boolean stopped = context.isStopped(volume.name());
-    boolean inSync =
-        volume.nodes().stream().allMatch(node -> context.isInSync(volume.name(), node));
+    boolean inSync = context.replicas(volume.name()).isRedundant();
     if (stopped || (inSync && KnownVolumes.vmOn(volume, context).isEmpty())) {
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package ha.vm.replace;
 
+import ha.api.ReplicaSet;
 import ha.api.StatusProblem;
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -13,7 +14,9 @@ import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.volume.ManagedVolume;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * A server is being replaced.
@@ -98,18 +101,23 @@ public record ReplacementPending(
     return Long.toString(job);
   }
 
-  public static List<StatusProblem> find(ClusterRecord record, Set<NodeName> members) {
+  public static List<StatusProblem> find(
+      ClusterRecord record, Set<NodeName> members, Supplier<Map<String, ReplicaSet>> replicas) {
     return ReplacementDetail.active(record.jobs()).stream()
-        .map(job -> StatusProblem.of(Problem.Severity.WARNING, of(job, record, members)))
+        .map(job -> StatusProblem.of(Problem.Severity.WARNING, of(job, record, members, replicas)))
         .toList();
   }
 
-  private static ReplacementPending of(Job job, ClusterRecord record, Set<NodeName> members) {
+  private static ReplacementPending of(
+      Job job,
+      ClusterRecord record,
+      Set<NodeName> members,
+      Supplier<Map<String, ReplicaSet>> replicas) {
     ReplacementDetail replacement = ReplacementDetail.of(job);
     ReplacementPhase phase;
     String detail = "";
     if (job.isAt(JobAction.WAIT_FOR_NEW_SERVER)) {
-      detail = OnlyCopies.on(replacement.node(), record).currentData(record, members).orElse("");
+      detail = OnlyCopies.on(replacement.node(), record).currentData(replicas.get()).orElse("");
       phase = detail.isEmpty() ? ReplacementPhase.WAITING : ReplacementPhase.OLD_DISK_NEEDED;
     } else if (job.isAt(JobAction.ACTIVATE_NEW_SERVER)) {
       phase =

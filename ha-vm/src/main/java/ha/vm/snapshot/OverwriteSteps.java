@@ -39,9 +39,12 @@ public record OverwriteSteps(ManagedVolume volume, NodeName writer, List<JobStep
             .filter(node ->
                 (volume.hasFiles()
                         ? context.isWritable(volume, node)
-                        : context.replica(volume.name(), node).isPresent())
-                    && !context.isOnStandby(node)
-                    && !context.isMarked(volume.name(), node))
+                        : context
+                            .replicas(volume.name())
+                            .on(node)
+                            .filter(own -> own.stale().isEmpty() && !own.marked())
+                            .isPresent())
+                    && !context.isOnStandby(node))
             .min(Comparator.comparing(node -> !context.isPromoted(volume.name(), node)))
             .orElseThrow(() ->
                 Preflight.notReady(

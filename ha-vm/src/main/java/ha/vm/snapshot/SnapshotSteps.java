@@ -1,7 +1,7 @@
 package ha.vm.snapshot;
 
 import ha.api.Refusal;
-import ha.api.Replica;
+import ha.api.ReplicaSet;
 import ha.api.ResourceStatus;
 import ha.api.VolumeError;
 import ha.api.job.HostInventory.VolumeGroup;
@@ -172,9 +172,11 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas, List<Nod
     if (volume.hasFiles()) {
       return mounting(preflight, volume);
     }
+    List<NodeName> sources =
+        ReplicaSet.lastReported(context.record(), volume.name(), context.members()).backupSources();
     List<NodeName> nodes =
         volume.nodes().stream()
-            .filter(node -> isCurrent(context, volume, node))
+            .filter(sources::contains)
             .sorted(Comparator.comparing(node -> context.isPromoted(volume.name(), node)))
             .toList();
     if (nodes.isEmpty()) {
@@ -209,16 +211,6 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas, List<Nod
                 Comparator.comparing(
                     node -> context.state().apply(vm, node) != ResourceStatus.State.STARTED))
             .toList();
-  }
-
-  private static boolean isCurrent(JobContext context, ManagedVolume volume, NodeName node) {
-    Replica replica = context.replica(volume.name(), node).orElse(null);
-    return replica != null
-        && replica.isUpToDate()
-        && (context.isPromoted(volume.name(), node)
-            || (!context.isMarked(volume.name(), node)
-                && context.members().containsAll(volume.nodes())
-                && replica.peers().stream().anyMatch(Replica.Peer::isConnected)));
   }
 
   private static Optional<Refusal> shortage(

@@ -79,7 +79,7 @@ final class OneServerTest {
         .containsSubsequence(
             JobAction.CHECK_SSH, JobAction.ADD_REPLICA, JobAction.ADD_PEER, JobAction.VALIDATE_VM);
     assertThat(volume().migrationHosts()).isEqualTo("alice=192.168.9.1 bob=192.168.9.2");
-    assertThat(leader.context().isMarked(DISK, BOB)).isTrue();
+    assertThat(leader.record.outdatedReplicas(DISK).containsKey(BOB)).isTrue();
     assertThat(leader.yaml()).isEqualTo(TestLeader.YAML + VM);
     assertThat(ManagedVolumeProblems.of(leader.record)).isEmpty();
   }

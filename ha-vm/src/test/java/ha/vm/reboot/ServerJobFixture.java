@@ -149,6 +149,7 @@ public final class ServerJobFixture implements MovePlanner {
             base.off(),
             settled,
             base.state(),
+            leader.replicas(),
             base.configuration(),
             base.format(),
             base.types(),

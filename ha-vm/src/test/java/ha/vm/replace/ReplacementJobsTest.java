@@ -127,7 +127,7 @@ final class ReplacementJobsTest {
     assertThatThrownBy(() -> submit(admission())).hasMessageContaining("no replacement is waiting");
     servers.run();
     assertThat(servers.job().state()).isEqualTo(JobState.CANCELED);
-    assertThat(ReplacementPending.find(leader.record, leader.members)).isEmpty();
+    assertThat(ReplacementPending.find(leader.record, leader.members, leader::replicas)).isEmpty();
   }
 
   @Test
@@ -323,11 +323,11 @@ final class ReplacementJobsTest {
     servers.run();
     assertThat(servers.job().plan().kind()).isEqualTo(JobKind.REPLACE_SERVER);
     assertThat(servers.job().state()).isEqualTo(JobState.DONE);
-    assertThat(ReplacementPending.find(leader.record, leader.members)).isEmpty();
+    assertThat(ReplacementPending.find(leader.record, leader.members, leader::replicas)).isEmpty();
   }
 
   private StatusProblem problem() {
-    return ReplacementPending.find(leader.record, leader.members).getFirst();
+    return ReplacementPending.find(leader.record, leader.members, leader::replicas).getFirst();
   }
 
   private JobAnswer submit(VolumeRequest request) throws Refusal {

@@ -4,6 +4,7 @@ import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Replica;
 import ha.api.ReplicaProblems;
+import ha.api.ReplicaSet;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
@@ -47,12 +48,11 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
       }
     }
     context.show(all, page -> volumes(page, shown, status));
-    boolean whole =
+    boolean redundant =
         shown.entrySet().stream()
             .allMatch(e ->
-                e.getValue().stream().allMatch(Replica::isHealthy)
-                    && behind(e.getKey(), status).isEmpty());
-    return whole ? ExitCode.OK : ExitCode.CONDITION_FALSE;
+                new ReplicaSet(e.getValue()).isRedundant() && behind(e.getKey(), status).isEmpty());
+    return redundant ? ExitCode.OK : ExitCode.CONDITION_FALSE;
   }
 
   private void volumes(Page page, SortedMap<String, List<Replica>> all, ClusterStatus status) {
@@ -109,7 +109,8 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
   }
 
   private void findings(Page page, String resource, List<Replica> sides, ClusterStatus status) {
-    Optional<String> split = Replica.splitBrain(sides);
+    ReplicaSet replicas = new ReplicaSet(sides);
+    Optional<String> split = replicas.splitBrain();
     if (split.isPresent()) {
       page.add(Line.of(Tone.BAD, "  ✖ "), split.get());
       page.add(
@@ -129,9 +130,9 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
           page.add(Line.of(Tone.WARNING, "  ▲ "), problem.text());
           page.add(Line.of("    do: "), Line.of(Tone.COMMAND, problem.remedy()));
         });
-    var blocked = ReplicaProblems.AllReplicasMarked.of(id, sides).filter(_ -> split.isEmpty());
-    blocked.ifPresent(kind -> problem(page, kind));
-    if (blocked.isEmpty() && sides.size() == 1 && sides.getFirst().isOutdated()) {
+    if (replicas.isBlockedByMarks() && split.isEmpty()) {
+      problem(page, new ReplicaProblems.AllReplicasMarked(id));
+    } else if (sides.size() == 1 && sides.getFirst().isOutdated()) {
       NodeName node = sides.getFirst().node();
       page.add(
           Line.of(Tone.WARNING, "  ▲ "),

@@ -2,6 +2,7 @@ package ha.cli.command.volume;
 
 import ha.api.Endpoints;
 import ha.api.Replica;
+import ha.api.ReplicaSet;
 import ha.cli.Context;
 import ha.cli.Session;
 import ha.cli.text.Line;
@@ -42,11 +43,11 @@ final class VolumeView {
   record VolumeStatus(
       ResourceId name, Optional<ManagedVolume> managed, List<Replica> replicas, Optional<Job> job) {
     private String nodes(Predicate<Replica> test) {
-      return Phrases.list(replicas.stream().filter(test).map(Replica::node).toList());
+      return Phrases.list(set().nodes(test));
     }
 
-    private boolean hasUnknown() {
-      return replicas.stream().anyMatch(replica -> replica.stale().isPresent());
+    private ReplicaSet set() {
+      return new ReplicaSet(replicas);
     }
 
     private boolean isDisconnected() {
@@ -56,14 +57,13 @@ final class VolumeView {
     }
 
     private String primary() {
-      return hasUnknown() && replicas.stream().noneMatch(Replica::isPrimary)
+      return !set().unknown().isEmpty() && replicas.stream().noneMatch(Replica::isPrimary)
           ? "unknown"
           : nodes(Replica::isPrimary);
     }
 
     Line state() {
-      Optional<Replica.Resync> resync =
-          replicas.stream().flatMap(replica -> replica.resync().stream()).findFirst();
+      Optional<Replica.Resync> resync = set().resync();
       Optional<Replica> diskless =
           replicas.stream().filter(replica -> replica.anyDiskIs("Diskless")).findFirst();
       if (managed.filter(ManagedVolume::isOldReplica).isPresent()) {
@@ -87,24 +87,24 @@ final class VolumeView {
         return Line.of(Tone.BAD, "writes frozen" + (isDisconnected() ? ", not connected" : ""));
       } else if (replicas.stream().anyMatch(Replica::hasHangingDisk)) {
         return Line.of(Tone.BAD, "disk hangs on " + nodes(Replica::hasHangingDisk));
-      } else if (Replica.splitBrain(replicas).isPresent()) {
+      } else if (set().splitBrain().isPresent()) {
         return Line.of(Tone.BAD, "split brain");
       } else if (diskless.isPresent()) {
         return Line.of(Tone.BAD, "no disk on " + diskless.get().node());
       } else if (resync.isPresent()) {
         return Line.of(Tone.WARNING, resync.get().text());
-      } else if (hasUnknown()) {
+      } else if (!set().unknown().isEmpty()) {
         return Line.of(
             Tone.WARNING,
             (isDisconnected() ? "not connected, " : "")
                 + "unknown on "
-                + nodes(replica -> replica.stale().isPresent()));
+                + Phrases.list(set().unknown()));
       } else if (managed.filter(ManagedVolume::isSingle).isPresent()
           && replicas.stream().noneMatch(Replica::marked)) {
         return Line.of(Tone.WARNING, "only one replica");
       } else if (replicas.stream().anyMatch(Replica::marked)) {
         return Line.of(Tone.WARNING, "not replicated, marked on " + nodes(Replica::marked));
-      } else if (replicas.size() < 2 || !replicas.stream().allMatch(Replica::isInSync)) {
+      } else if (!set().isRedundant()) {
         return Line.of(Tone.WARNING, "not replicated");
       }
       boolean differ =

@@ -1,6 +1,7 @@
 package ha.core.api.status;
 
 import ha.api.Replica;
+import ha.api.ReplicaSet;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.Redundancy;
 import ha.api.ResourceStatus.VmReplication;
@@ -31,7 +32,7 @@ final class VmSummaries {
   private final ApiView view;
   private final Definitions definitions;
   private final ResourceDependencies dependencies;
-  private final SortedMap<String, List<Replica>> replicas;
+  private final SortedMap<String, ReplicaSet> replicas;
   private final Map<ResourceId, SortedSet<ResourceId>> users;
   private final List<ResourceDefinition.Clone> volumes = new ArrayList<>();
 
@@ -80,24 +81,24 @@ final class VmSummaries {
   private VmReplication replication(ResourceId volume) {
     return view.record().volume(volume).filter(ManagedVolume::isSingle).isPresent()
         ? new VmReplication(Redundancy.SINGLE_REPLICA, "one replica")
-        : replication(replicas.getOrDefault(volume.value(), List.of()), view.isSettled());
+        : replication(replicas.getOrDefault(volume.value(), ReplicaSet.EMPTY), view.isSettled());
   }
 
   /** Only current reports of all replicas prove that they are in sync (S17). */
-  static VmReplication replication(List<Replica> sides, boolean settled) {
-    List<Replica> current = sides.stream().filter(side -> side.stale().isEmpty()).toList();
-    Optional<Replica.Resync> resync =
-        current.stream().flatMap(side -> side.resync().stream()).findFirst();
-    if (Replica.splitBrain(sides).isPresent()) {
+  static VmReplication replication(ReplicaSet volume, boolean settled) {
+    Optional<Replica.Resync> resync = volume.resync();
+    if (volume.splitBrain().isPresent()) {
       return new VmReplication(Redundancy.DEGRADED, "split brain");
     } else if (resync.isPresent()) {
       return new VmReplication(Redundancy.RESYNCING, resync.get().text());
-    } else if (!current.stream().allMatch(Replica::isHealthy)) {
+    } else if (!volume
+        .nodes(replica -> replica.stale().isEmpty() && !replica.isHealthy())
+        .isEmpty()) {
       return new VmReplication(Redundancy.DEGRADED, "not in sync");
-    } else if (sides.isEmpty() && settled) {
+    } else if (volume.replicas().isEmpty() && settled) {
       return new VmReplication(Redundancy.STOPPED, "stopped");
     }
-    return current.size() > 1 && current.equals(sides)
+    return volume.isRedundant()
         ? new VmReplication(Redundancy.IN_SYNC, "in sync")
         : new VmReplication(Redundancy.UNKNOWN, "unknown");
   }

@@ -2,6 +2,7 @@ package ha.core.api.status;
 
 import ha.api.Replica;
 import ha.api.ReplicaProblems;
+import ha.api.ReplicaSet;
 import ha.api.StatusProblem;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.MigrationMaintenance;
@@ -25,11 +26,12 @@ final class VolumeProblems {
 
   /** Adds them, and removes the general warnings that they replace. */
   static void addTo(List<StatusProblem> all, ApiView view) {
-    SortedMap<String, List<Replica>> replicas = new ReplicaReports(view).all();
+    SortedMap<String, ReplicaSet> replicas = new ReplicaReports(view).all();
     List<StatusProblem> found = new ArrayList<>();
     for (var primitive : view.definitions().map(Definitions::primitives).orElse(List.of())) {
       ResourceId volume = primitive.id();
-      List<Replica> sides = replicas.getOrDefault(volume.value(), List.of());
+      ReplicaSet set = replicas.getOrDefault(volume.value(), ReplicaSet.EMPTY);
+      List<Replica> sides = set.replicas();
       for (Replica side : sides) {
         Optional<NodeName> node = Optional.of(side.node());
         if (side.isFrozen()) {
@@ -57,9 +59,9 @@ final class VolumeProblems {
         continue;
       }
       // Until the cluster has settled, an unmarked replica may still be starting.
-      ReplicaProblems.AllReplicasMarked.of(volume, sides)
-          .filter(_ -> view.isSettled())
-          .ifPresent(kind -> found.add(error(volume, Optional.empty(), kind)));
+      if (set.isBlockedByMarks() && view.isSettled()) {
+        found.add(error(volume, Optional.empty(), new ReplicaProblems.AllReplicasMarked(volume)));
+      }
     }
     all.removeIf(p ->
         isGeneral(p) && found.stream().anyMatch(error -> error.resource().equals(p.resource())));

@@ -3,6 +3,7 @@ package ha.core.api.view;
 import ha.api.NodeAttributes;
 import ha.api.Replica;
 import ha.api.Replica.Staleness;
+import ha.api.ReplicaSet;
 import ha.api.ResourceStatus;
 import ha.core.controller.plan.PausedMonitors;
 import ha.core.controller.state.DaemonAbsence;
@@ -40,8 +41,8 @@ public final class ReplicaReports {
   }
 
   /** The replicas by resource. */
-  public SortedMap<String, List<Replica>> all() {
-    return Replica.all(attributes());
+  public SortedMap<String, ReplicaSet> all() {
+    return ReplicaSet.all(attributes());
   }
 
   /** The recorded attributes of all nodes, after {@link #correct}. */

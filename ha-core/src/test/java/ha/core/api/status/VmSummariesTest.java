@@ -3,6 +3,7 @@ package ha.core.api.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Replica;
+import ha.api.ReplicaSet;
 import ha.model.NodeName;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,10 @@ final class VmSummariesTest {
 
   private static String text(String... reports) {
     return VmSummaries.replication(
-            Stream.of(reports).map(words -> Replica.read(new NodeName("alice"), words)).toList(),
+            new ReplicaSet(
+                Stream.of(reports)
+                    .map(words -> Replica.read(new NodeName("alice"), words))
+                    .toList()),
             true)
         .text();
   }

@@ -10,7 +10,7 @@ import ha.api.FencePeerAnswer;
 import ha.api.FencePeerRequest;
 import ha.api.NodeAttributes;
 import ha.api.NodeStatus;
-import ha.api.Replica;
+import ha.api.ReplicaSet;
 import ha.api.ResourceStatus;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
@@ -259,7 +259,9 @@ public record ClusterFacts(
   @Override
   public boolean hasSplitBrain(ResourceId resource) {
     NodeAttributes attributes = new NodeAttributes(state.get().attributes());
-    return Replica.splitBrain(Replica.all(attributes).getOrDefault(resource.base(), List.of()))
+    return ReplicaSet.all(attributes)
+        .getOrDefault(resource.base(), ReplicaSet.EMPTY)
+        .splitBrain()
         .isPresent();
   }
 

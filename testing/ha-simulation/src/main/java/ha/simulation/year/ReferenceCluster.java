@@ -1,7 +1,9 @@
 package ha.simulation.year;
 
+import ha.api.NodeAttributes;
 import ha.api.Refusal;
 import ha.api.Replica;
+import ha.api.ReplicaSet;
 import ha.api.ResourceStatus;
 import ha.api.StatusProblem;
 import ha.api.job.HostInventory;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -159,12 +162,13 @@ final class ReferenceCluster {
       for (NodeName node : SERVERS) {
         NodeName peer = peerOf(node);
         String words =
-            "resource=%s role=%s disk=%s peer=peer,%s,Unknown,%s"
+            "resource=%s role=%s disk=%s peer=peer,%s,%s,%s"
                 .formatted(
                     volumeOf(vm),
-                    hostOf(vm).equals(node) ? "Primary" : "Secondary",
+                    role(vm, node),
                     disk(vm, node),
                     members.contains(peer) ? "Connected" : "Connecting",
+                    role(vm, peer),
                     disk(vm, peer));
         Optional<String> value = Optional.of(words).filter(_ -> members.contains(node));
         commit(
@@ -173,6 +177,13 @@ final class ReferenceCluster {
                     clock(), node, Replica.PREFIX + volumeOf(vm), value, "agent")));
       }
     }
+  }
+
+  private String role(ResourceId vm, NodeName node) {
+    if (!members.contains(node)) {
+      return "Unknown";
+    }
+    return hostOf(vm).equals(node) ? "Primary" : "Secondary";
   }
 
   private String disk(ResourceId vm, NodeName node) {
@@ -201,6 +212,10 @@ final class ReferenceCluster {
   }
 
   JobContext context() {
+    SortedMap<String, ReplicaSet> replicas =
+        ReplicaSet.all(new NodeAttributes(record.attributes()));
+    replicas.replaceAll(
+        (name, _) -> ReplicaSet.lastReported(record, new ResourceId(name), members));
     return new JobContext(
         clock(),
         definitions,
@@ -210,6 +225,7 @@ final class ReferenceCluster {
         SERVERS.stream().filter(node -> !members.contains(node)).collect(Collectors.toSet()),
         true,
         this::state,
+        replicas,
         (yaml, author, reason) ->
             List.of(new LedgerEntry.DefinitionsApplied(clock(), yaml, author, reason)),
         Build.NEWEST,
