@@ -43,7 +43,7 @@ def create_vms(run: Run, vms: tuple[str, ...]) -> None:
     for index, vm in enumerate(vms):
         image = "tiny.qcow2" if vm == "web" else f"tiny-{vm}.qcow2"
         shutil.copy(IMAGES / image, SHARE)
-        disk = "" if index else "--disk /dev/vda"
+        disk = "" if index else "--physical-disk /dev/vda"
         hactl(run, lab.alice, f"vm create {vm} --image /mnt/{image} {GUESTS['tiny']} {PLATFORM} {disk}")
     set_up_repository(run)
     lab.wait("all VMs write", lambda: all(writes(vm) for vm in vms), PATIENCE)

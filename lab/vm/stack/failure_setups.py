@@ -34,7 +34,7 @@ def create_vm(lab: StockLab, vm: str, image: str, storage: str = "") -> None:
 def create_pair(lab: StockLab) -> None:
     lab.boot_fresh_hosts(before_boot=lambda node: node.add_packages(stock.IMAGES / "nfs-client"))
     init_and_join(lab)
-    create_vm(lab, VM, "tiny.qcow2", "--disk /dev/vda")
+    create_vm(lab, VM, "tiny.qcow2", "--physical-disk /dev/vda")
 
 
 def add_nas(lab: StockLab) -> None:

@@ -92,7 +92,7 @@ def prepare(run: Run) -> Machine:
         lab.together(lambda node: node.must("virsh domcapabilities", TIMEOUT))
         init_and_join(lab)
     if lab.alice.run(f"drbdadm sh-dev {VOLUME}/{VOLUMES - 1}")[0] != 0:
-        hardware = f"--memory 256M --cpus 1 {PLATFORM} --disk /dev/vda --secure-boot --tpm"
+        hardware = f"--memory 256M --cpus 1 {PLATFORM} --physical-disk /dev/vda --secure-boot --tpm"
         hactl(run, lab.alice, f"vm create {VM} --image /mnt/{IMAGE.name} --no-cloud-init {hardware}")
     node = find_host(run)
     await_sync(run, node)

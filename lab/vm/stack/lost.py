@@ -22,9 +22,9 @@ def lost_for_good(run):
     lab.tell_wire("cut bmc-alice")
     lab.alice.lose_power()
 
-    run.act("had starts on bob, hactl quorum lead-alone")
+    run.act("had starts on bob, hactl quorum force")
     lab.bob.must("systemctl start had", timeout=300)
-    lab.hactl(lab.bob, "quorum lead-alone --off alice --yes --reason burnt", timeout=300)
+    lab.hactl(lab.bob, "quorum force --off alice --yes --reason burnt", timeout=300)
     lab.wait("bob says that its data is outdated", lambda: "outdated" in lab.ask(lab.bob, "drbd status")[1], 120, pause=5)
     time.sleep(10)
     if lab.bob.run("mountpoint -q /srv/xen")[0] == 0:

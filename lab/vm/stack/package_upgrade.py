@@ -87,7 +87,7 @@ def create_cluster(run: Run) -> None:
 def create_vm(lab: Lab) -> None:
     """Uses only commands of format 5, whose default start timeout is too short for these hosts."""
     image = f"--image /mnt/{lab.guest}.qcow2 --ssh-key {layout.NODE_KEY}.pub"
-    hardware = f"{stock.GUESTS[lab.guest]} --disk /dev/{stock.DISKS[0]} --hypervisor qemu"
+    hardware = f"{stock.GUESTS[lab.guest]} --physical-disk /dev/{stock.DISKS[0]} --hypervisor qemu"
     lab.hactl(lab.alice, f"vm create {VM} {image} {hardware} --no-start", TIMEOUT)
     file = layout.RUN / "cluster.yaml"
     current = lab.hactl(lab.alice, "config show")

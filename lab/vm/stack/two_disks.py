@@ -46,7 +46,7 @@ def create(run: Run) -> None:
     lab.together(lambda node: node.must("virsh domcapabilities", TIMEOUT))
     init_and_join(lab)
     set_timing(lab, TIMING)
-    hardware = f"{GUESTS['tiny']} {PLATFORM} --disk /dev/vda"
+    hardware = f"{GUESTS['tiny']} {PLATFORM} --physical-disk /dev/vda"
     hactl(run, lab.alice, f"vm create {VM} --image /mnt/tiny.qcow2 {hardware} --no-start")
     hactl(run, lab.alice, f"vm disk add {VM} data --size 128M")
     hactl(run, lab.alice, f"start {VM} --yes --timeout 10min")

@@ -76,7 +76,7 @@ def import_debian(run: Run) -> None:
     copy(IMAGES / "debian.vhdx", SHARE)
     lab.boot_fresh_hosts()
     init_and_join(lab)
-    hardware = f"--memory 384M --cpus 1 --disk /dev/vda {PLATFORM} --set networks.lan.vlan=20"
+    hardware = f"--memory 384M --cpus 1 --physical-disk /dev/vda {PLATFORM} --set networks.lan.vlan=20"
     login = f"--ssh-key {layout.NODE_KEY}.pub --address 10.0.0.70/24"
     hactl(run, lab.alice, f"vm create shop --image /mnt/debian.vhdx {hardware} {login}")
     key = host_key(run, "shop", "10.0.0.70")

@@ -450,7 +450,6 @@ type Answers = {
   backups: { backups: StoredBackup[] };
   "backups/manifest": { manifest: object };
   "jobs/actions": { actions: { action: string; text: string; onOneNode: boolean }[] };
-  "vms/plan-resize": { base: number; yaml: string; memoryBytes: number; cpus: number };
   "node-alerts": {
     recipients: {
       name: string;

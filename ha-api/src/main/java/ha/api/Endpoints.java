@@ -40,8 +40,6 @@ import ha.api.job.VmMessages.OfGuest;
 import ha.api.job.VmMessages.OfVm;
 import ha.api.job.VmMessages.VmChoices;
 import ha.api.job.VmMessages.VmDetails;
-import ha.api.job.VmResizePlan;
-import ha.api.job.VmResizeRequest;
 import ha.model.job.Job;
 import ha.model.ledger.Revision;
 import java.util.ArrayList;
@@ -266,14 +264,6 @@ public final class Endpoints {
           HostInventory.InventoryQuery.class,
           HostInventory.class,
           "a node's volume groups, DRBD resources and ports; used between daemons");
-
-  public static final Endpoint<VmResizeRequest, VmResizePlan> PLAN_VM_RESIZE =
-      post(
-          "/v1/vms/plan-resize",
-          VmResizeRequest.class,
-          VmResizePlan.class,
-          "check new memory and CPU sizes of a VM, and return the edited configuration; changes"
-              + " nothing");
 
   public static final Endpoint<Queries.All, BackupList> BACKUPS =
       get("/v1/backups", BackupList.class, "the complete backups in the repository");

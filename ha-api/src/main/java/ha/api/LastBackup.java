@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The time and the configuration revision of a node's latest {@code hactl backup}. */
+/** The time and the configuration revision of a node's latest {@code hactl node backup}. */
 public record LastBackup(Instant at, long revision) {
   private static final String FILE = "last-backup";
 

@@ -62,11 +62,9 @@ final class CommandTree {
     root.getHelpSectionMap()
         .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> byTask(help, builtIn.groups()));
     for (HactlCommand command : ServiceLoader.load(HactlCommand.class)) {
-      List<String> names = command.names();
       CommandLine line = new CommandLine(command.create(context));
       line.getCommandSpec().mixinStandardHelpOptions(false); // These options are inherited.
-      root.addSubcommand(
-          names.getFirst(), line, names.subList(1, names.size()).toArray(String[]::new));
+      root.addSubcommand(command.name(), line);
     }
   }
 

@@ -35,6 +35,11 @@ record Failures(Context context) {
 
   int usage(ParameterException failure, String[] arguments) {
     CommandLine command = failure.getCommandLine();
+    Optional<ApiError> forVm = new VmCommandHint(context).of(command);
+    if (forVm.isPresent()) {
+      show(forVm.get());
+      return ExitCode.USAGE;
+    }
     String expected = "";
     if (failure instanceof UnmatchedArgumentException unmatched) {
       expected = expected(unmatched);
@@ -99,7 +104,7 @@ record Failures(Context context) {
     }
     String word = unmatched.getUnmatched().getFirst();
     return switch (unmatched.getCommandLine().getCommandSpec().qualifiedName() + " " + word) {
-      case "hactl snapshot", "hactl vm backup restore" -> "perhaps hactl vm " + word;
+      case "hactl vm backup restore" -> "perhaps hactl vm restore";
       case "hactl vm backup create" -> "perhaps hactl vm backup run";
       default -> similar(word, unmatched);
     };
@@ -107,7 +112,8 @@ record Failures(Context context) {
 
   /**
    * A group lists its subcommands unless the word is a typo, because picocli also suggests
-   * unrelated names, such as "create" for "delete". The top level has too many commands for a list.
+   * unrelated names, such as "create" for "delete". The top level has too many commands for a list,
+   * and names the groups that have such a subcommand.
    */
   private static String similar(String word, UnmatchedArgumentException unmatched) {
     CommandSpec command = unmatched.getCommandLine().getCommandSpec();
@@ -125,14 +131,25 @@ record Failures(Context context) {
     if (isGroup && !word.startsWith("-")) {
       return Phrases.perhaps(word, subcommands);
     }
-    List<String> guesses = unmatched.getSuggestions();
+    List<String> inGroups =
+        command.subcommands().values().stream()
+            .distinct()
+            .filter(group -> group.getSubcommands().containsKey(word))
+            .map(group -> group.getCommandSpec().qualifiedName() + " " + word)
+            .toList();
+    List<String> guesses = inGroups.isEmpty() ? unmatched.getSuggestions() : inGroups;
     return guesses.isEmpty() ? "" : "perhaps " + String.join(", ", guesses);
   }
 
   int execution(Exception failure, CommandLine command, ParseResult parsed) {
     if (failure instanceof CommandFailure known) {
-      show(known.error());
-      return known.error().kind().exitCode();
+      ApiError error =
+          Optional.of(known.error())
+              .filter(one -> one.is(CommandError.INVALID_INPUT_FILE) || one.kind() == Kind.USAGE)
+              .flatMap(_ -> new VmCommandHint(context).of(command))
+              .orElse(known.error());
+      show(error);
+      return error.kind().exitCode();
     }
     if (failure instanceof SetupFailure setup) {
       show(setup.error());

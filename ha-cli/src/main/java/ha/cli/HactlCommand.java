@@ -1,12 +1,10 @@
 package ha.cli;
 
-import java.util.List;
 import java.util.concurrent.Callable;
 
 /** A command of another module, found by {@link java.util.ServiceLoader}. */
 public interface HactlCommand {
-  /** Its name, then its aliases. */
-  List<String> names();
+  String name();
 
   /**
    * Creates the command on demand, once for each run. The object must have picocli's

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code hactl agents} and {@code hactl agent}. */
+/** {@code hactl agents}. */
 class AgentsTest extends CommandTest {
   private static final String DEFINITIONS =
       """
@@ -50,7 +50,7 @@ class AgentsTest extends CommandTest {
   }
 
   private Run byHand(String... words) {
-    List<String> all = new ArrayList<>(List.of("agent", "run"));
+    List<String> all = new ArrayList<>(List.of("agents", "run"));
     all.addAll(List.of(words));
     all.addAll(List.of("--run-directory", scratch.toString()));
     all.addAll(List.of("--state-directory", scratch.toString()));
@@ -117,7 +117,7 @@ class AgentsTest extends CommandTest {
   void refusesToRunTheAgentOfAManagedResource() throws IOException {
     String yaml = Files.readString(definitions()).replace("  job:", "  web:");
     daemon().on(Endpoints.CONFIG, query -> new Revision(1, Instant.EPOCH, yaml, "root", ""));
-    Run refused = run().hactl("agent", "run", "web", "stop", "--yes");
+    Run refused = run().hactl("agents", "run", "web", "stop", "--yes");
     assertThat(refused.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(refused.err()).contains("hactl maintenance on web");
   }
@@ -144,7 +144,7 @@ class AgentsTest extends CommandTest {
     clusterIs(
         Samples.cluster(s.quorum(), s.leader(), s.nodes(), List.of(clone), List.of(), List.of()));
 
-    Run refused = run().hactl("agent", "run", "job", "stop", "--yes");
+    Run refused = run().hactl("agents", "run", "job", "stop", "--yes");
 
     assertThat(refused.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(refused.err()).contains("hactl maintenance on job");

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code hactl backup} and {@code hactl restore}. */
+/** {@code hactl node backup} and {@code hactl node restore}. */
 class BackupTest extends CommandTest {
   private static final String SECRET = "hunter2-canary";
 
@@ -92,7 +92,8 @@ class BackupTest extends CommandTest {
   }
 
   private Run backup() {
-    return run().hactl("backup", file.toString(), "--config", etc.resolve("had.yaml").toString());
+    return run()
+        .hactl("node", "backup", file.toString(), "--config", etc.resolve("had.yaml").toString());
   }
 
   private static void delete(Path directory) throws IOException {
@@ -114,31 +115,6 @@ class BackupTest extends CommandTest {
   }
 
   @Test
-  void theNameOfAVmGetsAWarning() {
-    var vm =
-        new ResourceStatus.VmStatus(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of());
-    ClusterStatus s = Samples.healthy();
-    List<ResourceStatus> web = List.of(Samples.webOnBob(Optional.of(vm)));
-    clusterIs(Samples.cluster(s.quorum(), s.leader(), s.nodes(), web, List.of(), List.of()));
-    assertThat(backup().err()).isEmpty();
-
-    file = root.resolve("web");
-    Run run = backup();
-
-    assertThat(run.code()).isEqualTo(ExitCode.OK);
-    assertThat(file).exists();
-    assertThat(run.err()).contains("the VM web was not backed up", "hactl vm backup run web");
-  }
-
-  @Test
   void restoresLostFilesWithTheLatestConfiguration() throws IOException {
     Run written = backup();
     assertThat(written.code()).as(written.err()).isEqualTo(ExitCode.OK);
@@ -152,13 +128,13 @@ class BackupTest extends CommandTest {
         run()
             .terminal()
             .typing("n\n")
-            .hactl("restore", file.toString(), "--allow-path", root.toString());
+            .hactl("node", "restore", file.toString(), "--allow-path", root.toString());
     assertThat(asked.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(asked.out()).contains("node alice", "writes    " + etc.resolve("secrets/bob-bmc"));
     assertThat(etc).doesNotExist();
 
     Run restored =
-        run().hactl("restore", file.toString(), "--yes", "--allow-path", root.toString());
+        run().hactl("node", "restore", file.toString(), "--yes", "--allow-path", root.toString());
     assertThat(restored.code()).as(restored.err()).isEqualTo(ExitCode.OK);
     assertThat(restored.out())
         .contains("writes    ", "systemctl enable --now had")
@@ -244,7 +220,7 @@ class BackupTest extends CommandTest {
   }
 
   private RestoredStorage restoredStorage() throws IOException {
-    assertThat(run().hactl("restore", file.toString(), "--yes").code()).isZero();
+    assertThat(run().hactl("node", "restore", file.toString(), "--yes").code()).isZero();
     return Json.read(
         Files.readAllBytes(root.resolve("state").resolve(RestoredStorage.FILE)),
         RestoredStorage.class);
@@ -257,7 +233,7 @@ class BackupTest extends CommandTest {
     Files.writeString(ledger.resolve("meta"), "{}");
     Files.delete(root.resolve("key"));
 
-    Run refused = run().hactl("restore", file.toString(), "--yes");
+    Run refused = run().hactl("node", "restore", file.toString(), "--yes");
     assertThat(refused.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(refused.err())
         .containsIgnoringWhitespaces("still has a cluster state", "nothing was changed");
@@ -266,7 +242,7 @@ class BackupTest extends CommandTest {
 
   @Test
   void aMissingBackupFileIsReportedAsMissing() {
-    Run failed = run().hactl("restore", root.resolve("typo.zip").toString(), "--yes");
+    Run failed = run().hactl("node", "restore", root.resolve("typo.zip").toString(), "--yes");
 
     assertThat(failed.code()).isEqualTo(1);
     assertThat(failed.err())
@@ -280,11 +256,12 @@ class BackupTest extends CommandTest {
     Path known = Files.createDirectories(root.resolve("state")).resolve("known-keys");
     Files.writeString(known, "{}");
 
-    Run asked = run().terminal().typing("n\n").hactl("restore", file.toString());
+    Run asked = run().terminal().typing("n\n").hactl("node", "restore", file.toString());
     assertThat(asked.out()).contains("deletes   " + known);
     assertThat(known).exists();
 
-    assertThat(run().hactl("restore", file.toString(), "--yes").code()).isEqualTo(ExitCode.OK);
+    assertThat(run().hactl("node", "restore", file.toString(), "--yes").code())
+        .isEqualTo(ExitCode.OK);
     assertThat(known).doesNotExist();
   }
 
@@ -292,7 +269,8 @@ class BackupTest extends CommandTest {
   void anotherFileIsNoBackupAndNoneIsOverwritten() throws IOException {
     Files.writeString(file, "something else");
     assertThat(backup().err()).contains("already exists");
-    assertThat(run().hactl("restore", file.toString(), "--yes").err()).contains("is not a backup");
+    assertThat(run().hactl("node", "restore", file.toString(), "--yes").err())
+        .contains("is not a backup");
   }
 
   /** Makes a backup, and changes its entries as someone with a ZIP tool would. */
@@ -315,7 +293,7 @@ class BackupTest extends CommandTest {
   }
 
   private String refusal(String... options) {
-    List<String> arguments = new ArrayList<>(List.of("restore", file.toString(), "--yes"));
+    List<String> arguments = new ArrayList<>(List.of("node", "restore", file.toString(), "--yes"));
     arguments.addAll(List.of(options));
     Run refused = run().hactl(arguments.toArray(String[]::new));
     assertThat(refused.code()).isNotZero();

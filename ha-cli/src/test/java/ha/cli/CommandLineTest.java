@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The command line itself: help, completion, mistakes, commands of other modules. */
@@ -103,6 +104,37 @@ class CommandLineTest {
     assertThat(run().hactl("token", "revok", "anna").err()).contains("perhaps revoke");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "backup web | perhaps hactl vm backup, hactl node backup",
+        "restore alice.zip | perhaps hactl vm restore, hactl node restore",
+        "snapshot web | perhaps hactl vm snapshot",
+        "agent run web monitor | perhaps agents",
+        "vm move web | migrate",
+        "vm delete web | remove",
+        "vm snapshot delete web old | remove",
+        "vm backup delete 1234 | remove",
+        "volume delete data | remove",
+        "resource create web dummy | add",
+        "resource update web a=b | set",
+        "resource delete web | remove",
+        "key renew | rotate",
+        "quorum lead-alone | force",
+        "fence test bob --really | hactl fence test --help",
+        "volume create data --size 1G --volume-group vg0 | hactl volume create --help",
+        "volume create data --size 1G --physical-disk /dev/sdb | hactl volume create --help",
+        "vm resize web --memory 1G | hactl vm resize --help",
+        "vm create web --iso a.iso --disk /dev/sdb | --physical-disk /dev/sdb"
+      })
+  void aWrongNameFailsAndLeadsToTheRightOne(String line, String advice) {
+    Run run = run().hactl(line.split(" ", -1));
+
+    assertThat(run.code()).isEqualTo(ExitCode.USAGE);
+    assertThat(run.err()).contains(advice);
+  }
+
   @Test
   void nothingAtAllIsAUsageError() {
     assertThat(run().hactl().code()).isEqualTo(ExitCode.USAGE);
@@ -114,13 +146,11 @@ class CommandLineTest {
 
   @Test
   void completionsKnowEveryCommand() {
-    assertThat(run().hactl("completion", "bash").out())
-        .contains("unstandby")
-        .contains("lead-alone");
+    assertThat(run().hactl("completion", "bash").out()).contains("unstandby").contains("rotate");
     assertThat(run().hactl("completion", "zsh").out()).contains("bashcompinit");
     assertThat(run().hactl("completion", "fish").out())
         .contains("complete -c hactl -n '__fish_use_subcommand' -a 'status'")
-        .contains("lead-alone");
+        .contains("rotate");
     assertThat(run().hactl("completion", "bash").out()).contains("|connect-timeout=|", "|drbd|");
     assertThat(run().hactl("completion", "fish").out()).contains("connect-timeout= ");
     assertThat(run().hactl("completion", "csh").code()).isEqualTo(ExitCode.USAGE);
@@ -129,6 +159,6 @@ class CommandLineTest {
   @Test
   void otherModulesAddCommands() {
     assertThat(run().hactl("greet").out()).isEqualTo("hello\n");
-    assertThat(run().hactl("hello", "status").out()).isEqualTo("hello status\n");
+    assertThat(run().hactl("greet", "status").out()).isEqualTo("hello status\n");
   }
 }

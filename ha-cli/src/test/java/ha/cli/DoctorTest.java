@@ -287,7 +287,7 @@ class DoctorTest extends CommandTest {
   @Test
   void backupAdviceDependsOnTheRepository() {
     host.backup = Optional.empty();
-    assertThat(doctor().out()).contains("hactl backup FILE", "hactl vm backup setup");
+    assertThat(doctor().out()).contains("hactl node backup FILE", "hactl vm backup setup");
 
     backups =
         List.of(
@@ -298,7 +298,7 @@ class DoctorTest extends CommandTest {
                 Optional.empty()));
     assertThat(doctor().out())
         .contains("hactl vm backup run --cluster-files")
-        .doesNotContain("hactl backup FILE");
+        .doesNotContain("hactl node backup FILE");
   }
 
   @Test

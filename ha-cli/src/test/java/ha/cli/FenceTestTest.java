@@ -147,7 +147,7 @@ class FenceTestTest extends CommandTest {
   void nothingIsSwitchedWhereTheDryTestFails() {
     devicesSay(CheckState.FAILED);
 
-    Run run = run().hactl("fence", "test", "alice", "--really", "--yes");
+    Run run = run().hactl("fence", "test", "alice", "--power-cycle", "--yes");
 
     assertThat(run.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(daemon().received(OrderRequest.class))
@@ -180,7 +180,7 @@ class FenceTestTest extends CommandTest {
                                 1,
                                 Optional.empty()))));
 
-    Run run = run().hactl("fence", "test", "bob", "--really", "--yes");
+    Run run = run().hactl("fence", "test", "bob", "--power-cycle", "--yes");
 
     assertThat(run.out())
         .contains("✔ bob was powered off by bob-bmc in 900 ms; the power-off was confirmed")
@@ -200,7 +200,7 @@ class FenceTestTest extends CommandTest {
     devicesSay(CheckState.OK);
     daemon().on(Endpoints.FENCE_HISTORY, all -> new FenceHistory(List.of()));
 
-    Run run = run().hactl("fence", "test", "bob", "--really");
+    Run run = run().hactl("fence", "test", "bob", "--power-cycle");
 
     assertThat(run.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(run.err()).contains("this command needs a confirmation");

@@ -1,6 +1,5 @@
 package ha.cli;
 
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -8,8 +7,8 @@ import picocli.CommandLine.Parameters;
 /** A command as another module would bring it. */
 public final class GreetCommand implements HactlCommand {
   @Override
-  public List<String> names() {
-    return List.of("greet", "hello");
+  public String name() {
+    return "greet";
   }
 
   @Override

@@ -283,7 +283,7 @@ class ReadOnlyCommandsTest extends CommandTest {
     assertThat(run.out())
         .contains("✖ no quorum · 1 of 2 votes, 2 needed · no leader")
         .contains("waited 3 min for bob")
-        .contains("hactl quorum lead-alone --off bob");
+        .contains("hactl quorum force --off bob");
     assertThat(run.code()).isEqualTo(ExitCode.NO_QUORUM);
   }
 

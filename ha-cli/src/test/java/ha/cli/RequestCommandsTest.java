@@ -393,7 +393,7 @@ class RequestCommandsTest extends CommandTest {
   void leadAloneRequiresTheNamesOfThePoweredOffNodes() {
     clusterIs(Samples.waitingForPeer());
 
-    Run run = run().hactl("quorum", "lead-alone", "--yes", "--reason", "bob burnt down");
+    Run run = run().hactl("quorum", "force", "--yes", "--reason", "bob burnt down");
 
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
     assertThat(run.err()).contains("--off bob");
@@ -404,7 +404,7 @@ class RequestCommandsTest extends CommandTest {
   void leadAlone() {
     clusterIs(Samples.waitingForPeer());
 
-    Run run = run().terminal().typing("bob\nburnt down\ny\n").hactl("quorum", "lead-alone");
+    Run run = run().terminal().typing("bob\nburnt down\ny\n").hactl("quorum", "force");
 
     assertThat(run.out())
         .contains("The status reports: just started; waiting for bob")
@@ -416,8 +416,7 @@ class RequestCommandsTest extends CommandTest {
 
   @Test
   void leadAloneIsRefusedWithQuorum() {
-    assertThat(run().hactl("quorum", "lead-alone", "--off", "bob").code())
-        .isEqualTo(ExitCode.REFUSED);
+    assertThat(run().hactl("quorum", "force", "--off", "bob").code()).isEqualTo(ExitCode.REFUSED);
   }
 
   @Test

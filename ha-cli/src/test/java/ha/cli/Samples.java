@@ -130,7 +130,7 @@ final class Samples {
   /** One of two has booted and waits for the other. */
   static ClusterStatus waitingForPeer() {
     String why = "just started; waiting for bob, which may know what this node does not";
-    String wayOut = "start bob; or, if it is certainly off: hactl quorum lead-alone --off bob";
+    String wayOut = "start bob; or, if it is certainly off: hactl quorum force --off bob";
     Instant since = ago(Duration.ofMinutes(3));
     QuorumStatus quorum =
         new QuorumStatus(

@@ -14,7 +14,9 @@ import ha.api.Endpoints;
 import ha.api.PlanSummary;
 import ha.api.VmVerdict;
 import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.api.job.VolumeRequest.ChangeVm;
 import ha.host.domain.VmRenderer;
 import ha.model.ResourceId;
 import ha.model.backup.BackupSubject;
@@ -29,11 +31,14 @@ import ha.vm.InlineVms;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code hactl resource} for a VM that {@code hactl vm create} has written to {@code vms}. */
 class TypedVmResourcesTest extends CommandTest {
@@ -221,6 +226,38 @@ class TypedVmResourcesTest extends CommandTest {
             run().hactl("vm", "set", "web", "disks.root.size=1G", "networks.lan.bridge=br0").code())
         .isZero();
     assertThat(requests).hasValue(1);
+  }
+
+  @Test
+  void resizeGrowsTheNamedDiskOrTheOnlyOne() {
+    daemon().on(Endpoints.START_JOB, _ -> new JobAnswer(Optional.empty(), "", List.of()));
+    for (String size : List.of("+2G", "3G", "root=+2G", "root=3072M")) {
+      assertThat(run().hactl("vm", "resize", "web", "--disk", size).code()).isZero();
+      assertThat(daemon().received(JobRequest.class).getLast().request())
+          .isEqualTo(ChangeVm.of(WEB, Map.of("disks.root.size", "3GiB"), List.of()));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "+2G | where DISK is root or data",
+        "dta=+2G | 'dta' is not one of the disks of web",
+        "=+2G | '' is not one of the disks of web",
+        "data=+2G | has not been created yet",
+        "root=512M | cannot shrink",
+        "root= | is not a size",
+        "root=+20 | is not a size"
+      })
+  void resizeRefusesAnUnclearDiskOrSize(String size, String message) {
+    String two = YAML.replace("alice}}", "alice}, data: {size: 5GiB}}");
+    daemon().on(Endpoints.CONFIG, _ -> new Revision(12, Samples.NOW, two, "root", ""));
+    Run run = run().hactl("vm", "resize", "web", "--disk", size);
+    assertThat(run.code()).isNotZero();
+    assertThat(run.err()).contains(message);
+    assertThat(daemon().received(JobRequest.class)).isEmpty();
   }
 
   private ApplyRequest applied(String verb, String... arguments) {

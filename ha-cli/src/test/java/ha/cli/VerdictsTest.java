@@ -218,7 +218,7 @@ class VerdictsTest extends CommandTest {
 
     assertThat(run.out())
         .contains("✔ bob is confirmed off; this node is still waiting: start bob; or,")
-        .contains("hactl quorum lead-alone --off bob");
+        .contains("hactl quorum force --off bob");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(orders()).containsExactly(new Order.FenceConfirmOrder(Samples.BOB, "burnt"));
     assertThat(daemon().received(Queries.OfProgress.class)).isEmpty();

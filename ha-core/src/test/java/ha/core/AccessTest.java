@@ -56,7 +56,7 @@ final class AccessTest {
       "node-lacks restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit"
           + " apply ShutdownOrder TicketOrder ReplicaCurrentOrder FenceClearOrder FenceConfirmOrder"
           + " LeadAloneOrder alerts/mail-setup node-alerts/share node-alerts/relay jobs/start"
-          + " jobs/cancel jobs/submit jobs/report node-storage vms/plan-resize backups/setup"
+          + " jobs/cancel jobs/submit jobs/report node-storage backups/setup"
           + " node-backup-credentials console/enable tokens tokens/create tokens/revoke"
           + " vms/choices";
 

@@ -2,14 +2,13 @@ package ha.demo;
 
 import ha.cli.Context;
 import ha.cli.HactlCommand;
-import java.util.List;
 import java.util.concurrent.Callable;
 
 /** Offers {@code demo} to {@code hactl}. */
 public final class DemoProvider implements HactlCommand {
   @Override
-  public List<String> names() {
-    return List.of("demo");
+  public String name() {
+    return "demo";
   }
 
   @Override

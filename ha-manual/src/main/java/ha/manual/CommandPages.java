@@ -112,7 +112,7 @@ final class CommandPages {
             text(option.description())));
   }
 
-  /** The first long name; later ones are older spellings. */
+  /** The first long name. */
   private static String mainName(OptionSpec option) {
     return Stream.of(option.names())
         .filter(name -> name.startsWith("--"))

@@ -6,7 +6,6 @@ import ha.model.ClosestName;
 import ha.model.system.TextFile;
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.StartObstacle;
-import ha.model.xml.DomainText;
 import ha.model.xml.InvalidXmlException;
 import ha.model.xml.XmlTree;
 import java.io.IOException;
@@ -184,40 +183,5 @@ public final class LibvirtDefinition implements VmDefinition {
   @Override
   public boolean hasPassword() {
     return !xml.root().attributes("devices/graphics", "passwd").isEmpty();
-  }
-
-  @Override
-  public VmDefinition withMemory(long mib) {
-    requireAbsent("cpu/numa", "maxMemory");
-    DomainText next = new DomainText(text());
-    for (String name : List.of("memory", "currentMemory")) {
-      next =
-          next.replacing(
-              name, "<%s%s unit='MiB'>%d</%s>".formatted(name, kept(name, "dumpCore"), mib, name));
-    }
-    return new LibvirtDefinition(next.text());
-  }
-
-  @Override
-  public VmDefinition withCpus(int count) {
-    requireAbsent("cpu/numa", "cpu/topology", "cputune", "vcpus");
-    String element =
-        "<vcpu" + kept("vcpu", "placement") + kept("vcpu", "cpuset") + ">" + count + "</vcpu>";
-    return new LibvirtDefinition(new DomainText(text()).replacing("vcpu", element).text());
-  }
-
-  private String kept(String element, String attribute) {
-    return xml.root().attributes(element, attribute).stream()
-        .findFirst()
-        .map(value -> " " + attribute + "='" + value + "'")
-        .orElse("");
-  }
-
-  private void requireAbsent(String... paths) {
-    for (String path : paths) {
-      if (xml.root().first(path).isPresent()) {
-        throw new IllegalArgumentException("the element " + path + " would have to change too");
-      }
-    }
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The text that defines a VM for its hypervisor. A change keeps the rest of the text as it is. */
+/** The text that defines a VM for its hypervisor. */
 public interface VmDefinition {
   String text();
 
@@ -55,8 +55,4 @@ public interface VmDefinition {
 
   /** True if the text contains a VNC or SPICE password. */
   boolean hasPassword();
-
-  VmDefinition withMemory(long mib);
-
-  VmDefinition withCpus(int count);
 }

@@ -153,16 +153,6 @@ public record XenDefinition(String text) implements VmDefinition {
             .anyMatch(key -> !settings.value(key).orElse("").isEmpty());
   }
 
-  @Override
-  public VmDefinition withMemory(long mib) {
-    return new XenDefinition(XlSettings.withNumber(text, List.of("memory", "maxmem"), mib));
-  }
-
-  @Override
-  public VmDefinition withCpus(int count) {
-    return new XenDefinition(XlSettings.withNumber(text, List.of("vcpus", "maxvcpus"), count));
-  }
-
   /**
    * Why this text is not the one from which a domain was started.
    *

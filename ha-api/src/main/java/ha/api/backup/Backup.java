@@ -102,12 +102,12 @@ public record Backup(About about, SortedMap<String, byte[]> files) {
     }
     byte[] about = files.remove(ABOUT);
     if (about == null || !files.containsKey(DEFINITIONS)) {
-      throw new IOException(from + " was not written by hactl backup");
+      throw new IOException(from + " was not written by hactl node backup");
     }
     try {
       return new Backup(complete(Json.read(about, About.class)), files);
     } catch (IllegalArgumentException e) {
-      throw new IOException(from + " was not written by hactl backup: " + e.getMessage(), e);
+      throw new IOException(from + " was not written by hactl node backup: " + e.getMessage(), e);
     }
   }
 

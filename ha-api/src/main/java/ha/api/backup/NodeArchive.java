@@ -21,7 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Collects a node's {@link Backup}, for {@code hactl backup} and for scheduled backups. */
+/** Collects a node's {@link Backup}, for {@code hactl node backup} and for scheduled backups. */
 public final class NodeArchive {
   /** The entry with the records of the volumes and VMs. */
   public static final String VOLUMES = "record/volumes.json";

@@ -316,20 +316,6 @@ public sealed interface VolumeRequest {
   /** Starts no job. Records since when each VM, volume and node needs backups. */
   record TrackBackups() implements BackupRequest {}
 
-  /** Starts no job. It is refused if one of these nodes is too small for a VM with this memory. */
-  record CheckVmMemory(List<NodeName> nodes, HypervisorType hypervisor, long memoryBytes)
-      implements VolumeRequest {
-    public CheckVmMemory {
-      nodes = List.copyOf(nodes);
-    }
-
-    @Override
-    public Optional<VmHost.VmQuery> vmQuery() {
-      return Optional.of(
-          new VmHost.VmQuery(Optional.of(hypervisor), Optional.empty(), Optional.empty(), false));
-    }
-  }
-
   /** A request that reads a backup. {@code backup} is its full ID. It needs format 8. */
   sealed interface RestoreRequest extends VolumeRequest {
     String backup();

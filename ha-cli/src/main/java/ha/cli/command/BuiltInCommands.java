@@ -3,7 +3,6 @@ package ha.cli.command;
 import ha.cli.CommandCatalog;
 import ha.cli.Context;
 import ha.cli.VersionCommand;
-import ha.cli.command.agent.AgentRunCommand;
 import ha.cli.command.agent.AgentsCommands;
 import ha.cli.command.backup.BackupCommand;
 import ha.cli.command.backup.RestoreCommand;
@@ -61,14 +60,14 @@ public final class BuiltInCommands implements CommandCatalog {
           group("Monitor", "status doctor console history outages alerts metrics"),
           group(
               "Maintain the servers",
-              "patch standby unstandby maintenance upgrade shutdown hardware"),
+              "patch standby unstandby maintenance upgrade shutdown hardware node"),
           group(
               "Find and fix problems",
               "explain why-rebooted cleanup cancel fence quorum drbd report"),
           group(
               "Change the configuration",
-              "config check apply simulate resource import agents agent ticket"),
-          group("Protect the cluster's own files and access", "backup restore token key audit"),
+              "config check apply simulate resource import agents ticket"),
+          group("Control access", "token key audit"),
           group("Other commands", "completion version"));
 
   private static HelpGroup group(String task, String names) {
@@ -130,20 +129,22 @@ public final class BuiltInCommands implements CommandCatalog {
       case "quorum" -> new QuorumCommands(context).group();
       case "key" -> new KeyCommands(context).group();
       case "token" -> new TokenCommands(context).group();
-      case "backup" -> new BackupCommand(context);
-      case "restore" -> new RestoreCommand(context);
+      case "node" -> node(context);
       case "agents" -> new AgentsCommands(context).group();
-      case "agent" ->
-          CommandGroup.of(
-              "agent",
-              "Run the agent of a resource manually.",
-              "use the subcommand 'run RESOURCE OPERATION'",
-              new AgentRunCommand(context));
       case "drbd" -> drbd(context);
       case "completion" -> new CompletionCommand(context);
       case "version" -> new VersionCommand(context);
       default -> throw new IllegalArgumentException("no command " + name);
     };
+  }
+
+  private static Object node(Context context) {
+    return CommandGroup.of(
+        "node",
+        "Back up and restore the cluster's own files on this node.",
+        "use the subcommand 'backup' or 'restore'",
+        new BackupCommand(context),
+        new RestoreCommand(context));
   }
 
   private static Object drbd(Context context) {

@@ -25,7 +25,6 @@ import { resourceFacts, ResourcePanels, resourceProblems } from "../parts/resour
 import { backupButton, VmBackups } from "../parts/vm-backups.js";
 import { CloneForm, RenameForm } from "../parts/vm-copy.js";
 import { addDiskButton, addNetworkButton, Disks, Networks } from "../parts/vm-devices.js";
-import { resizeButton } from "../parts/vm-resize.js";
 import { RemoveForm, SettingsForm } from "../parts/vm-settings.js";
 import { snapshotButton, Snapshots } from "../parts/vm-snapshots.js";
 import { migrationOf, Replicas, Summary } from "../parts/vm-summary.js";
@@ -102,8 +101,12 @@ function VmPanels({ vm, resource, status }) {
   );
   const earlier = jobs.filter((job) => !current.includes(job)).slice(-MAX_EARLIER_JOBS);
   const sizeButtons = typed
-    ? jobButton("Settings", `Settings of ${name}`, SettingsForm, { vm, running })
-    : el("div.tools", resizeButton(resource), convertButton(vm));
+    ? el(
+        "div.tools",
+        jobButton("Resize", `Resize ${name}`, SettingsForm, { vm, running, sizesOnly: true }),
+        jobButton("Settings", `Settings of ${name}`, SettingsForm, { vm, running }),
+      )
+    : convertButton(vm);
   return [
     current.length > 0 && panel("Current jobs", Jobs, { asked: { answer: { jobs: current } } }),
     !applied && !jobs.some(isActive) && panel("Changes not applied", NotApplied, { name }),
@@ -155,7 +158,7 @@ const convertButton = ({ name, volumes }) =>
     fields: el(
       "p",
       "This moves the VM to the section vms of the configuration, without a restart. ",
-      "You can then change its disks and networks, and take snapshots and backups.",
+      "You can then resize it, change its disks and networks, and take snapshots and backups.",
     ),
     request: { type: "ConvertVm", name },
     action: `Convert ${name}`,

@@ -116,7 +116,7 @@ function Failures({ failures }) {
           el(
             "dd",
             `Run on ${f.node}: `,
-            line(shellLine(["agent", "run", baseOf(f.resource), "monitor"])),
+            line(shellLine(["agents", "run", baseOf(f.resource), "monitor"])),
           ),
         ),
       ),

@@ -7,8 +7,8 @@ import { changeVm, JobForm } from "./job-form.js";
 
 const BASIC = ["memory", "cpus"];
 
-/** The daemon lists the keys, so a new one needs no change here. @param {{ vm: VmFacts, running: boolean, onStarted: () => void }} props */
-export function SettingsForm({ vm, running, onStarted }) {
+/** The daemon lists the keys, so a new one needs no change here. @param {{ vm: VmFacts, running: boolean, sizesOnly?: boolean, onStarted: () => void }} props */
+export function SettingsForm({ vm, running, sizesOnly, onStarted }) {
   const settings = vm.details.settings.filter(({ key }) => key !== "iso");
   const { values, text, list } = useFields(
     Object.fromEntries(settings.map(({ key, value }) => [key, value ?? ""])),
@@ -27,7 +27,8 @@ export function SettingsForm({ vm, running, onStarted }) {
   return h(JobForm, {
     fields: [
       settings.filter(({ key }) => BASIC.includes(key)).map(input),
-      more("More settings", settings.filter(({ key }) => !BASIC.includes(key)).map(input)),
+      !sizesOnly &&
+        more("More settings", settings.filter(({ key }) => !BASIC.includes(key)).map(input)),
       running &&
         options.check(
           hinted("Restart the VM now", "Otherwise the changes are pending until its next start."),

@@ -46,7 +46,6 @@ import ha.jobs.NodeServices;
 import ha.model.NodeName;
 import ha.model.definition.AccessRole;
 import ha.vm.query.VmQueries;
-import ha.vm.query.VmResizePlanner;
 import ha.vm.usage.UsageQueries;
 import java.util.Map;
 import java.util.Objects;
@@ -194,10 +193,6 @@ public final class Routes {
     add(Endpoints.NODE_STORAGE, ADMIN)
         .socketOnly()
         .byNamedNode(JobCalls.class, (s, c) -> s.inventory(c.request()))
-        .auditedAs(Effect.NONE);
-    add(Endpoints.PLAN_VM_RESIZE, ADMIN)
-        .byReceiver(
-            JobCalls.class, (s, c) -> new VmResizePlanner(s.as(c.author())).plan(c.request()))
         .auditedAs(Effect.NONE);
     add(Endpoints.VM_DETAILS, VIEWER)
         .byReceiver(VmQueries.class, (s, c) -> s.details(c.request().vm()));

@@ -82,14 +82,14 @@ final class AccessControlTest {
             "situation node-facts node-checkup node-lacks restart-daemon node-secrets key/renew"
                 + " key/accept fence-password node-alerts/test alerts/mail-setup node-alerts/share"
                 + " node-alerts/relay jobs/start jobs/cancel jobs/submit jobs/report node-storage"
-                + " vms/plan-resize backups backups/manifest backups/setup node-backup-credentials"
+                + " backups backups/manifest backups/setup node-backup-credentials"
                 + " config config/apply orders/preview orders fence-peer audit console/close"
                 + " console/enable tokens tokens/create tokens/revoke vms/choices node-guest");
     assertThat(refused("anna", "staff"))
         .isEqualTo(
             "node-lacks restart-daemon node-secrets key/renew key/accept fence-password"
                 + " alerts/mail-setup node-alerts/share node-alerts/relay jobs/start jobs/cancel"
-                + " jobs/submit jobs/report node-storage vms/plan-resize backups/setup"
+                + " jobs/submit jobs/report node-storage backups/setup"
                 + " node-backup-credentials fence-peer audit console/enable tokens tokens/create"
                 + " tokens/revoke vms/choices");
     assertThat(refused("dora", "staff", "cluster")).isEmpty();

@@ -80,7 +80,8 @@ public record Bootstrap(
               + file
               + " ("
               + e.getMessage()
-              + "); delete the directory 'ledger' beside that file, and repeat 'hactl restore'");
+              + "); delete the directory 'ledger' beside that file, and repeat 'hactl node"
+              + " restore'");
     }
   }
 

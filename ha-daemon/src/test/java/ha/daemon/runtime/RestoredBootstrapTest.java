@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first start after {@code hactl restore}. */
+/** The first start after {@code hactl node restore}. */
 class RestoredBootstrapTest {
   @Test
   void neverStartsWithoutTheRestoredMarks(@TempDir Path directory) throws Exception {

@@ -64,7 +64,8 @@ public record BackupManifest(
         switch (subject.kind()) {
           case VM, RAW_VOLUME -> "Each file is a raw disk image.";
           case VOLUME -> "The file is an image of the file system. Mount it with: mount -o loop";
-          case CLUSTER -> "The file is a ZIP archive for 'hactl restore'. It contains secrets.";
+          case CLUSTER ->
+              "The file is a ZIP archive for 'hactl node restore'. It contains secrets.";
         });
     return new BackupManifest(
         format, cluster, subject, at, node, frozen, vm, volume, stored, steps, fullReason);

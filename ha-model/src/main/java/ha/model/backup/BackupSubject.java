@@ -18,7 +18,7 @@ public record BackupSubject(SubjectKind kind, String name, String source) {
     VM,
     /** A volume with a file system. */
     VOLUME,
-    /** The archive that {@code hactl backup} writes on one node. */
+    /** The archive that {@code hactl node backup} writes on one node. */
     CLUSTER,
     /** A volume without a file system or a typed VM, such as that of an adopted VM. */
     RAW_VOLUME

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The part of the cluster state that {@code hactl restore} passes to the first leader.
+ * The part of the cluster state that {@code hactl node restore} passes to the first leader.
  *
  * @param marks the outdated marks; other overrides are ignored
  */

@@ -49,18 +49,6 @@ public record XlSettings(SortedMap<String, List<String>> tokens, Optional<Intege
     return new XlSettings(settings, depth > 0 && error.isEmpty() ? Optional.of(firstLine) : error);
   }
 
-  /** Gives those of the keys that the text sets a new value, and keeps all other tokens. */
-  public static String withNumber(String text, List<String> keys, long value) {
-    StringBuilder result = new StringBuilder(text);
-    var all = TOKEN.matcher(text).results().toList();
-    for (int i = all.size() - 1; i >= 2; i--) {
-      if (keys.contains(all.get(i - 2).group()) && all.get(i - 1).group().equals("=")) {
-        result.replace(all.get(i).start(), all.get(i).end(), Long.toString(value));
-      }
-    }
-    return result.toString();
-  }
-
   private static boolean assign(List<String> statement, Map<String, List<String>> settings) {
     if (statement.size() < 3 || !List.of("=", "+=").contains(statement.get(1))) {
       return false;

@@ -83,7 +83,8 @@ public final class SpaceAllocator {
               + " cannot be used, because it "
               + disk.obstacle().get(),
           disk.volumeGroup()
-              .map(name -> Fix.advice("to use that volume group, replace --disk with --vg " + name))
+              .map(name ->
+                  Fix.advice("to use that volume group, name it instead of the disk: --vg " + name))
               .orElse(
                   Fix.advice("choose a blank disk; lsblk -f lists the disks and their contents")));
     }
@@ -148,7 +149,8 @@ public final class SpaceAllocator {
         host.node() + " " + problem,
         Fix.advice(
             (names.isEmpty() ? "" : "add --vg " + Phrases.any(names) + ", or ")
-                + "add --disk /dev/DISK to create a volume group on a blank disk"));
+                + "add --disk /dev/DISK (in hactl vm create: --physical-disk) to create a volume"
+                + " group on a blank disk"));
   }
 
   private static String unused(String name, Set<String> taken) {

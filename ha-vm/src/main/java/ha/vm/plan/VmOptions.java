@@ -56,7 +56,7 @@ public final class VmOptions {
         vm.volume().isEmpty()
             || (vm.diskBytes().isEmpty() && vm.target().equals(StorageTarget.DEFAULT)),
         "--volume uses an existing volume, so the options for a new volume do not apply",
-        "omit --disk, --vg, --file-system, --nodes and --link");
+        "omit --disk, --physical-disk, --vg, --file-system, --nodes and --link");
     require(
         vm.cloudInit().isEmpty() || vm.image().isPresent(),
         "the options for cloud-init need --image",

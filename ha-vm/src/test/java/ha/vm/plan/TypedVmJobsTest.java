@@ -12,7 +12,6 @@ import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VmHost;
 import ha.api.job.VmHost.HypervisorFacts;
 import ha.api.job.VmHost.InspectedImage;
-import ha.api.job.VmResizeRequest;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.AdoptVm;
 import ha.api.job.VolumeRequest.ApplyVm;
@@ -136,13 +135,16 @@ final class TypedVmJobsTest {
     assertThat(submit(set("memory", "8192M"))).isEmpty();
   }
 
+  private static ChangeVm restarting(Map<String, String> set) {
+    return new ChangeVm(WEB, new TreeMap<>(set), List.of(), Optional.empty(), true);
+  }
+
   @Test
   void theTextOfAResizeRestartsTheVmButItsRollbackDoesNot() throws Refusal {
     create();
-    assertThat(submit(new VmResizeRequest(WEB, Optional.of(4 * GIB), Optional.empty()).asChange()))
-        .isEmpty();
+    assertThat(submit(restarting(Map.of("memory", "4GiB")))).isEmpty();
     ClusterRecord before = leader.record;
-    submit(new VmResizeRequest(WEB, Optional.of(8 * GIB), Optional.empty()).asChange());
+    submit(restarting(Map.of("memory", "8GiB")));
     finish();
     String resized = leader.yaml();
     leader.record = before;
@@ -372,7 +374,7 @@ final class TypedVmJobsTest {
             new ChangeVm(WEB, new TreeMap<>(), List.of(), Optional.of("data"), false))) {
       assertThatThrownBy(() -> submit(change)).hasMessageContaining("bob is offline");
     }
-    submit(new VmResizeRequest(WEB, Optional.of(GIB), Optional.of(1)).asChange());
+    submit(restarting(Map.of("memory", "1GiB", "cpus", "1")));
     assertThat(finish().state()).isEqualTo(JobState.DONE);
     assertThat(leader.job().plan().steps()).flatExtracting(JobStep::nodes).containsOnly(ALICE);
   }

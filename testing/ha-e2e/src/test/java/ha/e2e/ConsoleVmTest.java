@@ -76,11 +76,10 @@ class ConsoleVmTest {
       browser.awaitText("dd", "last paused for");
 
       screenFollowsTheVm(browser, cluster, target, source);
-      resize(browser, cluster);
+      restartIsConfirmed(browser);
       browser.go("serial/guest");
       awaitGuest(browser, source, "x");
-      cluster.hactl(source, "vm", "resize", "guest", "--cpus=3", "--yes");
-      assertThat(runs(cluster, "qemu.* -smp 3,")).isTrue();
+      cluster.hactl(source, "restart", "guest", "--yes");
       awaitGuest(browser, source, "y");
       new TypedVmPage(browser).check();
       powerOffAndRemove(browser, cluster);
@@ -178,29 +177,11 @@ class ConsoleVmTest {
             new ResourceId("guest"), Optional.of(new NodeName(to)), Optional.empty(), ""));
   }
 
-  private static void resize(Browser browser, TestCluster cluster) {
+  private static void restartIsConfirmed(Browser browser) {
     browser.click("Restart");
     browser.awaitText("dialog", "guest shuts down and boots again");
     browser.press(Keys.ESCAPE);
     browser.await("the dialog is closed", "!document.querySelector('dialog')");
-    browser.click("Resize");
-    browser.await(
-        "the current size is shown", "document.querySelector('dialog input')?.value === '0.0625'");
-    browser.tabTo("Memory");
-    browser.press("100000", Keys.ENTER);
-    browser.awaitText("dialog .refusal", "of memory [vm-host-unsuitable]");
-    browser.photograph("console-resize-refused");
-
-    browser.pressWithControl("a");
-    browser.press("0.125", Keys.TAB, "2", Keys.ENTER);
-    browser.awaitText("dialog ins", ">128</memory>");
-    browser.awaitText("dialog", "restart guest on");
-    assertThat(browser.barriers()).isEmpty();
-    browser.photograph("console-resize");
-    assertThat(runs(cluster, "qemu.* -smp 1,")).isTrue();
-    browser.click("Resize and restart guest");
-    TestCluster.await(
-        "QEMU has the new size", () -> runs(cluster, "qemu.* -m (128|size=131072k) .* -smp 2,"));
   }
 
   private static boolean runs(TestCluster cluster, String commandLine) {

@@ -25,11 +25,22 @@ class RestoreTest {
     cluster.awaitAny("it runs", s -> TestCluster.runs(s, "kept") && s.settled());
     hactl(cluster, cluster.nodes().getFirst(), "token", "create", "old", "--role", "admin");
     for (TestNode node : cluster.nodes()) {
-      hactl(cluster, node, "backup", backup(cluster, node), "--config", config(cluster, node));
+      hactl(
+          cluster,
+          node,
+          "node",
+          "backup",
+          backup(cluster, node),
+          "--config",
+          config(cluster, node));
     }
     Tool.Result alive =
         cluster.hactl(
-            cluster.leader(), "restore", backup(cluster, cluster.nodes().getFirst()), "--yes");
+            cluster.leader(),
+            "node",
+            "restore",
+            backup(cluster, cluster.nodes().getFirst()),
+            "--yes");
     assertThat(alive.exitCode()).as(alive.said()).isEqualTo(ExitCode.REFUSED);
 
     cluster.atOnce(TestNode::killDaemon);
@@ -40,7 +51,7 @@ class RestoreTest {
       Files.delete(cluster.site().key(node.name()));
     }
     for (TestNode node : cluster.nodes()) {
-      hactl(cluster, node, "restore", backup(cluster, node), "--yes");
+      hactl(cluster, node, "node", "restore", backup(cluster, node), "--yes");
       node.startDaemon();
     }
 

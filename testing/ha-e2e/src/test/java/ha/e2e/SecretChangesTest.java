@@ -45,7 +45,7 @@ class SecretChangesTest {
     cluster.client().forgetGap();
 
     for (TestNode node : cluster.nodes().subList(0, 2)) {
-      Tool.Result renewed = cluster.hactl(node.name(), "key", "renew");
+      Tool.Result renewed = cluster.hactl(node.name(), "key", "rotate");
       assertThat(renewed.exitCode()).as(renewed.said()).isEqualTo(ExitCode.OK);
       assertThat(keys(cluster)).doesNotContain(old).allMatch(keys(cluster).getFirst()::equals);
       old = keys(cluster).getFirst();
@@ -85,14 +85,14 @@ class SecretChangesTest {
     TestNode witness = cluster.nodes().getLast();
     String asked = cluster.nodes().getFirst().name();
     String member = cluster.nodes().get(1).name();
-    Tool.Result present = cluster.hactl(asked, "key", "renew", "--without", member);
+    Tool.Result present = cluster.hactl(asked, "key", "rotate", "--without", member);
     assertThat(present.exitCode()).isEqualTo(ExitCode.REFUSED);
     kill(cluster, witness);
 
-    Tool.Result refused = cluster.hactl(asked, "key", "renew");
+    Tool.Result refused = cluster.hactl(asked, "key", "rotate");
     assertThat(refused.exitCode()).isEqualTo(ExitCode.REFUSED);
     assertThat(refused.said()).contains(witness.name() + " is offline");
-    Tool.Result renewed = cluster.hactl(asked, "key", "renew", "--without", witness.name());
+    Tool.Result renewed = cluster.hactl(asked, "key", "rotate", "--without", witness.name());
     assertThat(renewed.exitCode()).as(renewed.said()).isEqualTo(ExitCode.OK);
 
     Files.copy(

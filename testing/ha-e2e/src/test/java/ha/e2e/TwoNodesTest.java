@@ -132,14 +132,14 @@ class TwoNodesTest {
     long fencings = cluster.fencings(target);
     long before = cluster.node(target).daemonPid();
 
-    Tool.Result unasked = cluster.hactl(asked, "fence", "test", target, "--really");
+    Tool.Result unasked = cluster.hactl(asked, "fence", "test", target, "--power-cycle");
     assertThat(unasked.exitCode()).as(unasked.said()).isNotZero();
     assertThat(unasked.said()).contains("web", "needs a confirmation");
     assertThat(cluster.fencings(target)).isEqualTo(fencings);
 
     Tool.Result done =
         cluster.hactl(
-            asked, "fence", "test", target, "--really", "--yes", "--reason", "acceptance");
+            asked, "fence", "test", target, "--power-cycle", "--yes", "--reason", "acceptance");
 
     assertThat(done.exitCode()).as(done.said()).isZero();
     assertThat(done.said())

@@ -67,6 +67,14 @@ record TypedVmPage(Browser browser) {
     assertThat(browser.barriers()).isEmpty();
     browser.photographAtBothWidths("console-vm-typed");
 
+    browser.click("Resize");
+    browser.fill("memory", "8G");
+    assertThat(browser.barriers()).isEmpty();
+    browser.photograph("console-resize");
+    expectRefusal();
+    assertSent("\"type\":\"ChangeVm\"");
+    assertSent("\"set\":{\"memory\":\"8G\"}");
+    assertSent("\"restart\":false");
     submit("Settings", "cpus", "4");
     submit("Add disk", "Name", "logs", "Size", "10");
     submit("Grow", "New total size", "50");

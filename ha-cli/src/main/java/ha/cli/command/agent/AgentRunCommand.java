@@ -44,15 +44,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hactl agent run}. */
+/** {@code hactl agents run}. */
 @Command(
     name = "run",
     description = {
       "Run an operation of a resource's agent on this host, bypassing the cluster.",
       "The resource must be in maintenance mode for operations that change its state.",
-      "Example: hactl agent run web monitor --trace"
+      "Example: hactl agents run web monitor --trace"
     })
-public final class AgentRunCommand implements Callable<Integer> {
+final class AgentRunCommand implements Callable<Integer> {
   private final Context context;
 
   @Mixin private final LocalAgents local = new LocalAgents();
@@ -90,7 +90,7 @@ public final class AgentRunCommand implements Callable<Integer> {
       description = "Do not ask for confirmation.")
   private boolean yes;
 
-  public AgentRunCommand(Context context) {
+  AgentRunCommand(Context context) {
     this.context = context;
   }
 

@@ -1,7 +1,6 @@
 package ha.cli.command.backup;
 
 import ha.api.ApiError.Kind;
-import ha.api.ClusterStatus;
 import ha.api.Endpoint;
 import ha.api.LastBackup;
 import ha.api.Refusal;
@@ -27,16 +26,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hactl backup}. */
+/** {@code hactl node backup}. */
 @Command(
     name = "backup",
     description = {
       "Back up this node to a file: /etc/had with the key and passwords, the configuration with all"
           + " its revisions, the volume records, and the history.",
-      "The file contains secrets. To restore the backup, use 'hactl restore'. To back up VMs,"
+      "The file contains secrets. To restore the backup, use 'hactl node restore'. To back up VMs,"
           + " use 'hactl vm backup'."
     },
-    footer = {"", "Example: hactl backup alice.zip"})
+    footer = {"", "Example: hactl node backup alice.zip"})
 public final class BackupCommand implements Callable<Integer> {
   private final Context context;
 
@@ -57,7 +56,7 @@ public final class BackupCommand implements Callable<Integer> {
   public Integer call() {
     Session session = new Session(context);
     // Reports a missing daemon or permission before any file is read.
-    ClusterStatus status = session.status();
+    session.status();
     List<String> files;
     try {
       NodeConfig node = NodeConfigReader.read(config, finding -> {});
@@ -91,21 +90,7 @@ public final class BackupCommand implements Callable<Integer> {
                     Line.WARNING,
                     "the backup contains the cluster key and passwords; store it where only you can"
                         + " read it"));
-    warnAboutVm(status);
     return ExitCode.OK;
-  }
-
-  /** Other commands take the name of a VM at the place of the file. */
-  private void warnAboutVm(ClusterStatus status) {
-    String name = String.valueOf(file.getFileName()).replaceFirst("\\.zip$", "");
-    if (status.vms().stream().anyMatch(vm -> vm.id().value().equals(name))) {
-      context
-          .err()
-          .printf(
-              "warning: the VM %s was not backed up, only this node's files; to back up the VM,"
-                  + " run: hactl vm backup run %<s%n",
-              name);
-    }
   }
 
   /** The backup itself is complete, so a failure is only a warning. */

@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hactl restore}. */
+/** {@code hactl node restore}. */
 @Command(
     name = "restore",
     description = {
@@ -38,11 +38,11 @@ import picocli.CommandLine.Parameters;
       "Does nothing if the node still has a cluster state, because that state is newer than the"
           + " backup."
     },
-    footer = {"", "Example: hactl restore alice.zip"})
+    footer = {"", "Example: hactl node restore alice.zip"})
 public final class RestoreCommand implements Callable<Integer> {
   private final Context context;
 
-  @Parameters(paramLabel = "FILE", description = "A backup file created by 'hactl backup'.")
+  @Parameters(paramLabel = "FILE", description = "A backup file created by 'hactl node backup'.")
   private Path file = Path.of("backup.zip");
 
   @Option(
@@ -115,7 +115,7 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private Backup read() {
-    String remedy = "use a backup file created by 'hactl backup'";
+    String remedy = "use a backup file created by 'hactl node backup'";
     if (Files.notExists(file)) {
       throw new CommandFailure(
           Kind.INVALID,

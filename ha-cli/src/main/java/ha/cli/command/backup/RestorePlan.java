@@ -46,7 +46,7 @@ final class RestorePlan {
   private final Optional<NodeConfig> installed;
 
   /**
-   * @throws CommandFailure if the backup has a path that {@code hactl backup} never writes
+   * @throws CommandFailure if the backup has a path that {@code hactl node backup} never writes
    */
   RestorePlan(Backup backup) {
     backup

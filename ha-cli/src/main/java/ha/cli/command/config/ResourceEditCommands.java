@@ -88,7 +88,6 @@ public record ResourceEditCommands(Context context) {
 
   @Command(
       name = "add",
-      aliases = "create",
       description = {
         "Add a resource. Shows the diff and the planned actions, then starts the resource.",
         "The members of a group run on the same node and start in the order in which you add them."
@@ -152,7 +151,6 @@ public record ResourceEditCommands(Context context) {
 
   @Command(
       name = "set",
-      aliases = "update",
       description = {
         "Change the parameters or options of a resource. Asks for confirmation if the change"
             + " interrupts a service.",
@@ -221,7 +219,6 @@ public record ResourceEditCommands(Context context) {
 
   @Command(
       name = "remove",
-      aliases = "delete",
       description = {
         "Stop a resource and remove it from the configuration. Asks for confirmation first.",
         "The resource is also removed from all constraints and tags. Removing a group also removes"

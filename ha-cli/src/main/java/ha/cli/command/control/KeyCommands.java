@@ -100,7 +100,6 @@ public record KeyCommands(Context context) {
   /** {@code hactl key rotate}. */
   @Command(
       name = "rotate",
-      aliases = "renew",
       description = {
         "Replace the cluster key, which encrypts the traffic between the nodes.",
         "Nothing is restarted. If the rotation is interrupted, the cluster keeps running; run the"

@@ -71,7 +71,6 @@ public record QuorumCommands(Context context) {
   /** {@code hactl quorum force}. */
   @Command(
       name = "force",
-      aliases = "lead-alone",
       description =
           "Continue on this server after you have verified that the other one is powered off. Works"
               + " in every state, and first shows what each volume can lose.")

@@ -54,7 +54,7 @@ final class FenceTestCommand implements Callable<Integer> {
   private NodeName node = new NodeName("none");
 
   @Option(
-      names = {"--power-cycle", "--really"},
+      names = "--power-cycle",
       description =
           "Power the node off and on again, after showing how this affects the node's resources.")
   private boolean powerCycle;

@@ -20,7 +20,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,10 +88,8 @@ final class CreateVmCommand implements Callable<Integer> {
   @Option(
       names = "--disk",
       paramLabel = "SIZE",
-      description =
-          "Size of the VM's disk (default: that of the image). A device is read as"
-              + " --physical-disk.")
-  private List<String> disks = new ArrayList<>();
+      description = "Size of the VM's disk (default: that of the image).")
+  private @Nullable String disk;
 
   @Option(
       names = "--physical-disk",
@@ -107,7 +104,7 @@ final class CreateVmCommand implements Callable<Integer> {
   private @Nullable NodeName startOn;
 
   @Option(
-      names = {"--vg", "--volume-group"},
+      names = "--vg",
       paramLabel = "[NODE=]NAME",
       description = "Existing LVM volume group, as for hactl volume create.")
   private List<String> volumeGroups = new ArrayList<>();
@@ -157,12 +154,10 @@ final class CreateVmCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<String> devices =
-        Stream.concat(physicalDisks.stream(), disks.stream().filter(disk -> disk.contains("/")))
-            .toList();
-    List<String> sizes = disks.stream().filter(disk -> !disk.contains("/")).toList();
-    if (sizes.size() > 1) {
-      throw StorageOptions.usage("--disk has more than one size", "give one size, such as 40G");
+    if (disk != null && disk.contains("/")) {
+      throw StorageOptions.usage(
+          "--disk needs the size of the VM's disk, such as 40G",
+          "to create a volume group on a blank disk, use --physical-disk " + disk);
     }
     if (ifMissing && ConfiguredVm.named(new Session(context).definitions(), name).isPresent()) {
       return JobStarter.unchanged(context, "no changes: " + name + " already exists");
@@ -179,8 +174,9 @@ final class CreateVmCommand implements Callable<Integer> {
                 diskImage(context, image, format),
                 Optional.ofNullable(iso).map(path -> ImageCommands.nameOrPath(context, path)),
                 Optional.ofNullable(volume),
-                sizes.stream().findFirst().map(StorageOptions::bytes),
-                fileSystem.addedTo(StorageOptions.target(devices, volumeGroups, pair)),
+                Optional.ofNullable(disk).map(StorageOptions::bytes),
+                fileSystem.addedTo(
+                    StorageOptions.target("--physical-disk", physicalDisks, volumeGroups, pair)),
                 Optional.ofNullable(hypervisor).map(CreateVmCommand::hypervisor),
                 Optional.ofNullable(bridge),
                 Optional.ofNullable(cpuModel),

@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
 /** {@code hactl vm backup remove}. */
 @Command(
     name = "remove",
-    aliases = "delete",
     description = "Delete one backup, or all backups of a VM that no longer exists.",
     footer = {"", "Example: hactl vm backup remove --all wiki"})
 final class RemoveBackupCommand implements Callable<Integer> {

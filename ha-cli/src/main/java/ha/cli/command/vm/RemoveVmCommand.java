@@ -36,7 +36,6 @@ import picocli.CommandLine.Parameters;
 /** {@code hactl vm remove}. */
 @Command(
     name = "remove",
-    aliases = "delete",
     description = {
       "Shut a VM down, and remove it from the cluster.",
       "Its volumes remain, unless you add --delete-disks."

@@ -1,22 +1,19 @@
 package ha.cli.command.vm;
 
-import ha.api.Endpoints;
 import ha.api.VolumeError;
-import ha.api.job.VmResizePlan;
-import ha.api.job.VmResizeRequest;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.ChangeVm;
+import ha.api.job.VolumeRequest.GrowVolume;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.Session;
-import ha.cli.command.config.ResourceEditor;
 import ha.cli.command.support.PreviewOptions;
 import ha.cli.command.support.RequestOptions;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
+import ha.model.Phrases;
 import ha.model.ResourceId;
-import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.vm.VmSizes;
 import ha.model.volume.ManagedVolume;
@@ -34,9 +31,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "resize",
     description = {
-      "Change the memory or the CPUs of a VM, or grow its disk.",
-      "The disk grows while the VM runs. A change of the memory or the CPUs restarts the VM, and"
-          + " asks for confirmation first."
+      "Grow a disk of a VM, also while it runs.",
+      "To change the memory or the CPUs, use hactl vm set."
     })
 final class ResizeVmCommand implements Callable<Integer> {
   private final Context context;
@@ -47,16 +43,12 @@ final class ResizeVmCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", description = "VM to resize.")
   private ResourceId name = VmCommands.NONE;
 
-  @Option(names = "--memory", paramLabel = "SIZE", description = "New memory, such as 8G.")
-  private @Nullable String memory;
-
-  @Option(names = "--cpus", paramLabel = "NUMBER", description = "New number of virtual CPUs.")
-  private @Nullable Integer cpus;
-
   @Option(
       names = "--disk",
-      paramLabel = "[+]SIZE",
-      description = "New size of the disk, such as 80G, or the size to add, such as +30G.")
+      paramLabel = "[DISK=][+]SIZE",
+      description =
+          "New size, such as 80G, or the size to add, such as +30G. If the VM has several disks,"
+              + " name one, as in data=+30G.")
   private @Nullable String disk;
 
   ResizeVmCommand(Context context) {
@@ -65,50 +57,68 @@ final class ResizeVmCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if ((disk == null) == (memory == null && cpus == null)) {
-      throw StorageOptions.usage(
-          disk == null ? "no new size was given" : "--disk cannot be combined with other sizes",
-          "use either --disk, or one or both of --memory and --cpus");
+    if (disk == null) {
+      throw StorageOptions.usage("no new size was given", "add an option such as --disk +20G");
     }
-    Session session = new Session(context);
-    if (disk != null) {
-      return grow(ClusterVm.named(session, name), disk);
-    }
-    Optional<Long> bytes = Optional.ofNullable(memory).map(StorageOptions::bytes);
-    VmResizeRequest request = new VmResizeRequest(name, bytes, Optional.ofNullable(cpus));
-    VmResizePlan plan = session.ask(Endpoints.PLAN_VM_RESIZE, request);
-    Revision base = session.revision(Optional.of(plan.base()));
-    return new ResourceEditor(context, options, preview)
-        .applyText(base, plan.yaml(), "resized resource " + name, false, () -> {});
+    int equals = disk.indexOf('=');
+    Optional<String> named = equals < 0 ? Optional.empty() : Optional.of(disk.substring(0, equals));
+    String size = disk.substring(equals + 1);
+    ClusterVm vm = ClusterVm.named(new Session(context), name);
+    VolumeRequest request =
+        vm.spec().isPresent() || named.isPresent()
+            ? growDisk(vm, named, size)
+            : growVolume(vm, size);
+    return new JobStarter(context, JobOptions.of(options, preview)).run(request);
   }
 
-  private int grow(ClusterVm vm, String size) {
-    Fix byName =
-        vm.spec().isPresent()
-            ? Fix.hactl("vm", "set", name, "disks.DISK.size=SIZE")
-            : Fix.hactl("volume", "grow", "VOLUME", "--size", size);
+  private VolumeRequest growDisk(ClusterVm vm, Optional<String> named, String size) {
+    List<String> disks = vm.requireSpec().disks();
+    String chosen =
+        named
+            .or(() -> disks.stream().findFirst().filter(_ -> disks.size() == 1))
+            .filter(disks::contains)
+            .orElseThrow(() ->
+                StorageOptions.usage(
+                    named
+                        .map(wrong -> "'" + wrong + "' is not one of the disks of " + name)
+                        .orElse(name + " has several disks"),
+                    "use --disk DISK=" + size + ", where DISK is " + Phrases.any(disks)));
+    String key = "disks." + chosen + ".size";
+    Fix set = Fix.hactl("vm", "set", name, key + "=SIZE");
+    vm.requireOwnDisks(set);
+    long current =
+        vm.diskBytes(chosen)
+            .orElseThrow(() ->
+                new CommandFailure(
+                    VolumeError.VM_UNSUPPORTED,
+                    "the disk '" + chosen + "' of " + name + " has not been created yet",
+                    set));
+    long bytes = bytes(size, current);
+    if (bytes < current) {
+      throw StorageOptions.usage(
+          "the disk '%s' has %s, and cannot shrink".formatted(chosen, VmSizes.text(current)),
+          "to add space, write the size with a plus sign: +" + size);
+    }
+    return ChangeVm.of(name, Map.of(key, VmSizes.text(bytes)), List.of());
+  }
+
+  /** The disks of a VM in the section {@code resources} have no names. */
+  private VolumeRequest growVolume(ClusterVm vm, String size) {
+    Fix byName = Fix.hactl("volume", "grow", "VOLUME", "--size", size);
     vm.requireOwnDisks(byName);
     if (vm.config().disks().size() != 1 || vm.volumes().size() != 1) {
       throw new CommandFailure(
           VolumeError.VM_UNSUPPORTED,
-          "--disk needs a VM with one disk, on a volume that the cluster has created",
+          name + " does not have exactly one disk on a volume that the cluster has created",
           byName);
     }
     ManagedVolume volume = vm.volumes().getFirst();
-    long bytes =
-        StorageOptions.bytes(size.replaceFirst("^\\+", ""))
-            + (size.startsWith("+") ? volume.bytes() : 0);
-    return new JobStarter(context, JobOptions.of(options, preview))
-        .run(
-            vm.record()
-                .filter(_ -> bytes > volume.bytes())
-                .<VolumeRequest>map(typed ->
-                    ChangeVm.of(
-                        name,
-                        Map.of(
-                            "disks." + typed.spec().disks().getFirst() + ".size",
-                            VmSizes.text(bytes)),
-                        List.of()))
-                .orElseGet(() -> new VolumeRequest.GrowVolume(volume.name(), bytes)));
+    return new GrowVolume(volume.name(), bytes(size, volume.bytes()));
+  }
+
+  private static long bytes(String size, long current) {
+    return size.startsWith("+")
+        ? current + StorageOptions.bytes(size.substring(1))
+        : StorageOptions.bytes(size);
   }
 }

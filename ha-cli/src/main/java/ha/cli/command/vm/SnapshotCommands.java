@@ -140,7 +140,6 @@ record SnapshotCommands(Context context) {
 
   @Command(
       name = "remove",
-      aliases = "delete",
       description = "Delete a snapshot. The VM and its disks stay as they are.")
   final class RemoveSnapshotCommand extends SnapshotCommand {
     @Override

@@ -43,7 +43,7 @@ public record VmCommands(Context context) {
         new ResourceCommands(context).new Start(),
         new ResourceCommands(context).new Stop(),
         new ResourceCommands(context).new Restart(),
-        new MigrateCommand(context).spec().aliases("move"),
+        new MigrateCommand(context).spec(),
         new VmConsoleCommand(context),
         new SetVmCommand(context),
         new VmDeviceCommands(context).disks(),

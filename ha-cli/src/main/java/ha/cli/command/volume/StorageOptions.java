@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** The options that say where new logical volumes go. */
 public final class StorageOptions {
   @Option(
-      names = {"--disk", "--physical-disk"},
+      names = "--disk",
       paramLabel = "[NODE=]DEVICE",
       description =
           "Blank disk on which to create an LVM volume group. Repeat the option with NODE= if the"
@@ -25,7 +25,7 @@ public final class StorageOptions {
   private List<String> disks = new ArrayList<>();
 
   @Option(
-      names = {"--vg", "--volume-group"},
+      names = "--vg",
       paramLabel = "[NODE=]NAME",
       description =
           "Existing LVM volume group (default: the one that the cluster has created, or the only"
@@ -49,11 +49,12 @@ public final class StorageOptions {
   }
 
   public StorageTarget target(NodePairOptions pair) {
-    return target(disks, volumeGroups, pair);
+    return target("--disk", disks, volumeGroups, pair);
   }
 
+  /** {@code option} is the name of the option that has given the {@code disks}. */
   public static StorageTarget target(
-      List<String> disks, List<String> volumeGroups, NodePairOptions pair) {
+      String option, List<String> disks, List<String> volumeGroups, NodePairOptions pair) {
     SortedMap<String, String> byNode = new TreeMap<>();
     for (String disk : disks) {
       int equals = disk.startsWith("/") ? -1 : disk.indexOf('=');
@@ -62,8 +63,8 @@ public final class StorageOptions {
               disk.substring(equals + 1))
           != null) {
         throw usage(
-            "--disk is given twice for the same node",
-            "write --disk NODE=DEVICE once for each node");
+            option + " is given twice for the same node",
+            "write " + option + " NODE=DEVICE once for each node");
       }
     }
     Optional<String> groups = volumeGroups.stream().reduce((one, other) -> one + "," + other);
@@ -77,8 +78,8 @@ public final class StorageOptions {
         .anyMatch(
             node -> byNode.containsKey(node) || byNode.containsKey(StorageTarget.ALL_NODES))) {
       throw usage(
-          "--disk and --vg cannot be used together",
-          "use --disk for a blank disk, or --vg for an existing volume group");
+          option + " and --vg cannot be used together",
+          "use " + option + " for a blank disk, or --vg for an existing volume group");
     }
     return target;
   }

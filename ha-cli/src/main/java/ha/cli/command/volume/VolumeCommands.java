@@ -352,7 +352,6 @@ public record VolumeCommands(Context context) {
 
   @Command(
       name = "remove",
-      aliases = "delete",
       description = "Remove a volume from the cluster, and delete its data on both nodes.")
   final class RemoveVolumeCommand implements Callable<Integer> {
     @Mixin private final JobOptions options = new JobOptions();

@@ -1,0 +1,62 @@
+package ha.cli;
+
+import ha.api.ApiError;
+import ha.api.Endpoints;
+import ha.model.message.Fix;
+import java.io.File;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/** Three commands have a namesake under {@code hactl vm} that does something else. */
+record VmCommandHint(Context context) {
+  private static final Set<String> NAMESAKES =
+      Set.of("hactl import", "hactl console", "hactl apply");
+
+  /** The error for a command line that is invalid because its argument is a VM or an OVA. */
+  Optional<ApiError> of(CommandLine command) {
+    String name = command.getCommandSpec().qualifiedName();
+    List<String> words = NAMESAKES.contains(name) ? arguments(command) : List.of();
+    for (String word : words) {
+      if (word.matches("(?is).*\\.ov[af]")) {
+        return error(name + " does not read the export of a VM", "import", word);
+      }
+    }
+    String word = words.isEmpty() ? "" : words.getFirst();
+    if (word.isEmpty() || new File(word).isFile() || !isVm(word)) {
+      return Optional.empty();
+    }
+    String namesake = command.getCommandName();
+    return error(
+        word + " is a VM, and " + name + " does not act on VMs",
+        namesake,
+        namesake.equals("import") ? "FILE.ova" : word);
+  }
+
+  private static List<String> arguments(CommandLine command) {
+    return Stream.concat(
+            command.getCommandSpec().positionalParameters().stream()
+                .flatMap(parameter -> parameter.stringValues().stream()),
+            command.getUnmatchedArguments().stream())
+        .filter(word -> !word.startsWith("-"))
+        .toList();
+  }
+
+  private boolean isVm(String word) {
+    return new Session(context)
+        .attempt(Endpoints.STATUS).done().stream()
+            .flatMap(status -> status.vms().stream())
+            .anyMatch(vm -> vm.id().value().equals(word));
+  }
+
+  private static Optional<ApiError> error(String message, String command, String argument) {
+    return Optional.of(
+        ApiError.of(
+            ApiError.Kind.USAGE,
+            CommandError.INVALID_COMMAND,
+            message,
+            Fix.hactl("vm", command, argument)));
+  }
+}
