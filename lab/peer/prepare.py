@@ -9,7 +9,7 @@ from nslab import builds, had
 from nslab.lab import VIRTUAL_IP
 
 # Where not given, as had has them.
-TIMINGS = ("heartbeat", "detection", "detection-most", "detection-patience", "lease", "fence-delay")
+TIMINGS = ("heartbeat", "detection", "detection-max", "detection-decay", "lease", "fence-delay")
 
 
 def fence_device(bmc, kind):

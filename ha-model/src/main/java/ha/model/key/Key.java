@@ -7,7 +7,7 @@ import java.util.function.Function;
  * A key that a user may write.
  *
  * @param name the documented name
- * @param releasedName the name in released versions, which also works; usually the same
+ * @param releasedName the name in older stored revisions, which is still read; usually the same
  * @param values the allowed values as the table writes them
  * @param standard the default; in parentheses if there is none or it is computed
  * @param meaning the description for the reference
@@ -26,7 +26,7 @@ public record Key(
   private static final String REQUIRED = "required";
   private static final String REQUIRED_UNLESS = "(required unless ";
 
-  /** True if older versions know this key only by another name. */
+  /** True if stored revisions may have this key under another name. */
   public boolean isRenamed() {
     return !name.equals(releasedName);
   }

@@ -130,8 +130,8 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
   }
 
   /**
-   * The name under which a value is stored and sent. Older daemons understand it, and a resource
-   * does not look changed when the user switches to the new name.
+   * The name under which the model keeps a value. It is part of the digest of a resource's
+   * parameters, so another name would restart the resource.
    */
   public String releasedName(String name) {
     return find(name).filter(Key::isRenamed).map(Key::releasedName).orElse(name);

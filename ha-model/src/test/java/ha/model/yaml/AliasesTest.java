@@ -53,14 +53,15 @@ final class AliasesTest {
 
   @ParameterizedTest
   @MethodSource("renamedKeys")
-  void bothNamesAreStoredAndWrittenAsTheReleasedOne(
+  void bothNamesAreReadAndTheCurrentOneIsWritten(
       String file, String name, String released, String value) {
     String before = file.formatted(released + ": " + value);
     String after = file.formatted(name + ": " + value);
 
     assertThat(YamlWriter.write(read(after)))
         .isEqualTo(YamlWriter.write(read(before)))
-        .contains(released + ": " + value);
+        .contains(name + ": " + value)
+        .doesNotContain(released + ":");
     assertThat(new YamlReader().read("file", before).findings())
         .extracting(Finding::code)
         .containsExactly(Optional.of(FindingCode.CONFIG_FENCING_DISABLED.code()));

@@ -87,7 +87,7 @@ record ImportedAlerts(Notes notes) {
         alert.attributes(),
         usual("after"),
         timeout(name, alert),
-        usual("give-up"));
+        usual("retry-for"));
   }
 
   private static Duration usual(String key) {

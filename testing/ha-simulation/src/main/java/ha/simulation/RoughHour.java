@@ -33,8 +33,7 @@ final class RoughHour {
    */
   record Trial(List<String> times, int lossPercent, int borne) {
     static final Trial LOSSY = new Trial(List.of(), 10, 0);
-    static final Trial CAUTIOUS =
-        new Trial(List.of("detection: 5s", "detection-least: 600ms"), 0, 0);
+    static final Trial CAUTIOUS = new Trial(List.of("detection: 5s", "detection-min: 600ms"), 0, 0);
     static final Trial UNWARNED = new Trial(List.of(), 0, 2);
     static final Trial FIXED = new Trial(List.of("detection: 1s"), 10, Integer.MAX_VALUE);
   }

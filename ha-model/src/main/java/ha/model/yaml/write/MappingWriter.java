@@ -30,7 +30,7 @@ final class MappingWriter {
   MappingWriter put(String key, Object value) {
     Object spelled = spelled(value);
     if (!spelled.equals(List.of()) && !keys.get(key).usual().equals(Optional.of(spelled))) {
-      map.put(keys.releasedName(key), spelled); // Older daemons must be able to read it.
+      map.put(key, spelled);
     }
     return this;
   }

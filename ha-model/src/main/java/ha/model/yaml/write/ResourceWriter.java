@@ -8,10 +8,12 @@ import ha.model.definition.AttributeSet;
 import ha.model.definition.DefinitionKeys;
 import ha.model.definition.OperationDefinition;
 import ha.model.definition.OptionNames;
+import ha.model.definition.ParameterKeys;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.definition.ResourceDefinition.Group;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.key.Keys;
 import ha.model.yaml.read.CloneReader;
 import ha.model.yaml.read.OperationReader;
 import java.time.Duration;
@@ -53,11 +55,24 @@ public final class ResourceWriter {
             .put("agent", primitive.agent())
             .put("template", primitive.fromTemplate())
             .map();
-    SetWriter.values(map, "with", primitive.parameters(), id + "-with");
+    parameters(map, primitive.parameters(), id, primitive);
     options(map, primitive.options(), id);
     utilization(map, primitive.utilization(), id);
     map.put("operations", operations(primitive));
     return map;
+  }
+
+  /** The model keeps a renamed parameter under its old name, which a file does not show. */
+  private static void parameters(
+      Map<String, Object> map, List<AttributeSet> sets, String id, ResourceDefinition owner) {
+    Keys keys = ParameterKeys.ofAgents(owner.primitives());
+    List<AttributeSet> renamed =
+        sets.stream()
+            .map(set ->
+                new AttributeSet(
+                    set.id(), set.priority(), set.rule(), keys.withCurrentNames(set.values())))
+            .toList();
+    SetWriter.values(map, "with", renamed, id + "-with");
   }
 
   /** The key {@code utilization} of a node or resource. */
@@ -76,7 +91,7 @@ public final class ResourceWriter {
     group.members().forEach(member -> members.put(member.id().value(), primitive(member)));
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("group", members);
-    SetWriter.values(map, "with", group.parameters(), id + "-with");
+    parameters(map, group.parameters(), id, group);
     options(map, group.options(), id);
     return map;
   }
@@ -95,7 +110,7 @@ public final class ResourceWriter {
     String id = clone.id().value();
     Map<String, Object> body =
         new MappingWriter("clone").put("id", id, CloneReader.standardId(name(clone).value())).map();
-    SetWriter.values(body, "with", clone.parameters(), id + "-with");
+    parameters(body, clone.parameters(), id, clone);
     SetWriter.options(
         body, clone.options(), id + "-options", Score.ZERO, ResourceWriter::promotingIfPromotable);
     boolean promotable = "true".equals(body.get(CloneReader.PROMOTABLE));
@@ -114,7 +129,7 @@ public final class ResourceWriter {
   private static Object operations(Primitive primitive) {
     List<OperationDefinition> operations = primitive.operations();
     if (!neighbours(operations)) {
-      return operations.stream().map(operation -> listed(primitive.id(), operation)).toList();
+      return operations.stream().map(operation -> listed(primitive, operation)).toList();
     }
     Map<String, Object> map = new LinkedHashMap<>();
     if (operations.stream().noneMatch(o -> o.name().equals(OperationReader.MONITOR))) {
@@ -124,7 +139,7 @@ public final class ResourceWriter {
     for (OperationDefinition operation : operations) {
       byName
           .computeIfAbsent(operation.name(), name -> new ArrayList<>())
-          .add(operation(primitive.id(), operation));
+          .add(operation(primitive, operation));
     }
     byName.forEach((name, all) -> map.put(name, all.size() == 1 ? all.getFirst() : all));
     return map;
@@ -146,16 +161,17 @@ public final class ResourceWriter {
     return true;
   }
 
-  private static Map<String, Object> listed(ResourceId resource, OperationDefinition operation) {
+  private static Map<String, Object> listed(Primitive resource, OperationDefinition operation) {
     Map<String, Object> map =
         new MappingWriter("listed operation").put("name", operation.name()).map();
     map.putAll(operation(resource, operation));
     return map;
   }
 
-  private static Map<String, Object> operation(ResourceId resource, OperationDefinition operation) {
+  private static Map<String, Object> operation(Primitive resource, OperationDefinition operation) {
     Duration interval = operation.interval();
-    String standard = OperationDefinition.standardId(resource.value(), operation.name(), interval);
+    String standard =
+        OperationDefinition.standardId(resource.id().value(), operation.name(), interval);
     Map<String, Object> map =
         new MappingWriter("operation").put("id", operation.id(), standard).map();
     if (operation.name().equals(OperationReader.MONITOR) || !interval.isZero()) {
@@ -163,7 +179,7 @@ public final class ResourceWriter {
     }
     SetWriter.options(
         map, operation.options(), operation.id() + "-options", Score.INFINITY, values -> true);
-    SetWriter.values(map, "with", operation.parameters(), operation.id() + "-with");
+    parameters(map, operation.parameters(), operation.id(), resource);
     return map;
   }
 

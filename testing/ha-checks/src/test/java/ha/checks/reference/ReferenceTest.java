@@ -117,10 +117,7 @@ class ReferenceTest {
     String standard =
         key.usual().map(value -> "`" + value + "`").orElse(key.standard().replaceAll("[()]", ""));
     boolean remark = key.example().equals("unique") || key.example().equals("reloaded");
-    String meaning =
-        key.meaning()
-            + (remark ? "; *" + key.example() + "*" : "")
-            + (key.isRenamed() ? " (older name: `" + key.releasedName() + "`)" : "");
+    String meaning = key.meaning() + (remark ? "; *" + key.example() + "*" : "");
     return String.join(" | ", "| `" + key.name() + "`", values(key), standard, meaning + " |\n");
   }
 

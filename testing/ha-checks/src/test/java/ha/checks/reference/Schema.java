@@ -77,24 +77,11 @@ final class Schema {
           "description",
           key.meaning() + key.usual().map(value -> " (default: " + value + ")").orElse(""));
       properties.put(name, property);
-      if (key.isRenamed()) {
-        Map<String, Object> released = new LinkedHashMap<>(property);
-        released.put("description", "older name of " + name);
-        properties.put(key.releasedName(), released);
-      }
     }
     Map<String, Object> object = new LinkedHashMap<>();
     object.put("type", "object");
     object.put("properties", properties);
     List<String> required = keys.names().stream().filter(n -> keys.get(n).required()).toList();
-    List<Map<String, Object>> bothNames =
-        keys.byName().values().stream()
-            .filter(Key::isRenamed)
-            .map(key -> Map.<String, Object>of("required", List.of(key.name(), key.releasedName())))
-            .toList();
-    if (!bothNames.isEmpty()) {
-      object.put("not", Map.of("anyOf", bothNames));
-    }
     if (!required.isEmpty()) {
       object.put("required", required);
     }
@@ -179,8 +166,6 @@ final class Schema {
     Map<String, Object> described = new TreeMap<>();
     for (Key key : parameters.byName().values()) {
       described.put(key.name(), Map.of("description", key.meaning()));
-      described.putIfAbsent(
-          key.releasedName(), Map.of("description", "older name of " + key.name()));
     }
     return described;
   }

@@ -108,14 +108,12 @@ class SchemaTest {
   }
 
   @Test
-  void acceptsEitherNameOfARenamedKeyButNotBoth() {
+  void offersOnlyTheCurrentNameOfAKey() {
     String file = "{cluster: {name: a, %s}, nodes: {alice: {links: [10.0.0.1]}}}";
 
     assertThat(wrong(SCHEMA, load(file.formatted("detection-max: 9s")), "")).isEmpty();
-    assertThat(wrong(SCHEMA, load(file.formatted("detection-most: 9s")), "")).isEmpty();
-    assertThat(wrong(SCHEMA, load(file.formatted("detection-most: 9")), "")).isNotEmpty();
-    assertThat(wrong(SCHEMA, load(file.formatted("detection-max: 9s, detection-most: 9s")), ""))
-        .isNotEmpty();
+    assertThat(wrong(SCHEMA, load(file.formatted("detection-max: 9")), "")).isNotEmpty();
+    assertThat(wrong(SCHEMA, load(file.formatted("detection-most: 9s")), "")).isNotEmpty();
   }
 
   private static Object load(String yaml) {

@@ -17,10 +17,7 @@ public final class BlueprintWriter {
       List.of(
           List.of("heartbeat: 100ms", "detection: 1s", "lease: 800ms"),
           List.of(
-              "detection: 2s",
-              "detection-least: 600ms",
-              "detection-most: 5s",
-              "detection-patience: 15s"),
+              "detection: 2s", "detection-min: 600ms", "detection-max: 5s", "detection-decay: 15s"),
           List.of("heartbeat: 200ms", "detection: 2s"),
           List.of("heartbeat: 1s", "detection: 8s", "lease: 6s"));
 
