@@ -102,7 +102,7 @@ class EditingTest extends CommandTest {
     configurationIs(HEAD);
     configurationIs(applied("add vip ip address=10.0.0.101 prefix=24 --group shop"));
 
-    assertThat(applied("create app systemd:app --group shop --option priority=5 --reason launch"))
+    assertThat(applied("add app systemd:app --group shop --option priority=5 --reason launch"))
         .isEqualTo(
             HEAD
                 + """
@@ -124,7 +124,7 @@ class EditingTest extends CommandTest {
         .isEqualTo(
             YAML.replace("/bin/app ", "/bin/app2 ")
                 .replace("wrapper\n", "wrapper\n    stickiness: 9\n"));
-    assertThat(applied("update disk-clone --option interleave=false"))
+    assertThat(applied("set disk-clone --option interleave=false"))
         .isEqualTo(YAML.replace("interleave: true", "interleave: false"));
     assertThat(applied("set app --unset run"))
         .isEqualTo(YAML.replace("    with:\n      run: /bin/app  # not the wrapper\n", ""));
@@ -158,7 +158,7 @@ class EditingTest extends CommandTest {
               - order-sets:
                   - resources: [app, site]
             """);
-    assertThat(applied("delete disk --yes")).contains("order: [fs, app]").doesNotContain("disk");
+    assertThat(applied("remove disk --yes")).contains("order: [fs, app]").doesNotContain("disk");
     assertThat(applied("remove only --yes")).contains("resources: [app]").doesNotContain("site");
   }
 
