@@ -175,7 +175,7 @@ class CheckTest {
 
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
     assertThat(run.err())
-        .contains("byte 0xFC is not valid UTF-8", file + ":2:10", "save the file as UTF-8");
+        .contains("a byte that is not valid UTF-8", file.toString(), "save the file as UTF-8");
   }
 
   private Path broken() throws IOException {

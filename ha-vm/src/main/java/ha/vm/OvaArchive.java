@@ -1,11 +1,11 @@
 package ha.vm;
 
 import ha.model.Sizes;
+import ha.model.system.TextFile;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -31,8 +31,6 @@ public final class OvaArchive {
   private static final int MAX_HEADER_BYTES = 16 << 10;
   private static final int BUFFER_BYTES = 256 << 10;
   private static final Pattern PAX_RECORD = Pattern.compile("(?m)^\\d{1,6} (path|size)=(.*)$");
-
-  private static final Pattern ENCODING = Pattern.compile("<\\?xml[^>]*encoding=[\"']([\\w-]+)");
 
   /** OpenSSL 3 writes SHA2-256 for SHA256. */
   private static final Pattern CHECKSUM =
@@ -222,16 +220,9 @@ public final class OvaArchive {
         && Arrays.equals(bytes(start, signature.length), signature);
   }
 
-  String text(String name) throws IOException, InvalidVmException {
-    byte[] bytes = bytes(member(name), MAX_TEXT_BYTES);
-    // The bytes FE and FF never occur in UTF-8, so they are the byte order mark of UTF-16.
-    boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;
-    String text = new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-    Matcher declared = ENCODING.matcher(text);
-    if (text.contains("\ufffd") && declared.lookingAt()) {
-      text = new String(bytes, Charset.forName(declared.group(1), StandardCharsets.UTF_8));
-    }
-    return text.replace("\ufeff", "");
+  /** The content of a descriptor or a manifest. */
+  byte[] content(String name) throws IOException, InvalidVmException {
+    return bytes(member(name), MAX_TEXT_BYTES);
   }
 
   private byte[] bytes(OvaMember member, int maximum) throws IOException, InvalidVmException {
@@ -259,7 +250,7 @@ public final class OvaArchive {
 
   private void verify(String manifest) throws IOException, InvalidVmException {
     List<Matcher> lines =
-        text(manifest)
+        TextFile.readAny(content(manifest))
             .lines()
             .map(String::trim)
             .filter(line -> !line.isEmpty())

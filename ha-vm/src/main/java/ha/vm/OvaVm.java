@@ -30,7 +30,7 @@ public record OvaVm(
     List<OvaNetwork> networks,
     List<String> unused) {
 
-  /** Tags and attributes. Each needs far more of a daemon's heap than of the file. */
+  /** Elements and attributes. Each needs far more of a daemon's heap than of the file. */
   private static final int MAX_XML_PARTS = 100_000;
 
   public OvaVm {
@@ -80,13 +80,9 @@ public record OvaVm(
             .filter(name -> name.toLowerCase(Locale.ROOT).endsWith(".ovf"))
             .findFirst()
             .orElseThrow(() -> new InvalidVmException("it contains no .ovf file"));
-    String xml = archive.text(descriptor);
-    if (xml.chars().filter(c -> c == '<' || c == '=').count() > MAX_XML_PARTS) {
-      throw new InvalidVmException("it has too many elements in " + descriptor);
-    }
     XmlTree envelope;
     try {
-      envelope = XmlTree.parseEditable(xml);
+      envelope = XmlTree.parseEditable(archive.content(descriptor), MAX_XML_PARTS);
     } catch (IllegalArgumentException e) {
       throw new InvalidVmException("it has invalid XML in " + descriptor + ": " + e.getMessage());
     }

@@ -75,6 +75,17 @@ final class OvaVmTest {
   }
 
   @Test
+  void readsADescriptorInItsDeclaredEncoding() throws Exception {
+    String xml =
+        sample("virtualbox")
+            .replaceFirst("^(<\\?xml.*?\\?>)?", "<?xml version='1.0' encoding='ISO-8859-1'?>")
+            .replace("\"mail\"", "\"b\u00fcro\"");
+    Files.writeString(directory.resolve("shop.ovf"), xml, StandardCharsets.ISO_8859_1);
+
+    assertThat(read(pack()).name()).isEqualTo("b\u00fcro");
+  }
+
+  @Test
   void readsAFolderThatWasPackedOnMacOs() throws Exception {
     shell("sha256sum --tag disk1.vmdk >shop.mf; echo attributes | tee ._shop.ovf >._shop.mf");
     Path ova = pack("--transform=s,^,./export/,", "._shop.ovf", "._shop.mf", "shop.mf");

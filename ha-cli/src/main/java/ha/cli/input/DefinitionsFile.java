@@ -5,7 +5,6 @@ import ha.api.ApiError.Kind;
 import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
-import ha.model.definition.SourcePosition;
 import ha.model.message.Fix;
 import ha.model.system.TextFile;
 import ha.model.system.TextFile.NotText;
@@ -40,10 +39,9 @@ public record DefinitionsFile(String label, String text) {
     try {
       return new DefinitionsFile(file.label(), TextFile.read(file.content()));
     } catch (NotText e) {
-      String place = new SourcePosition(file.label(), e.line, e.column).toString();
       throw new CommandFailure(
           ApiError.of(Kind.USAGE, CommandError.INVALID_INPUT_FILE, e.found, Fix.advice(NotText.FIX))
-              .at(place, NotText.EXPECTED));
+              .at(file.label(), NotText.EXPECTED));
     }
   }
 }

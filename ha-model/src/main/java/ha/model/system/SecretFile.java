@@ -3,6 +3,8 @@ package ha.model.system;
 import ha.model.Shell;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -13,6 +15,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads secret files. A file must belong to root or this process's user, and be accessible only to
@@ -21,7 +25,12 @@ import java.util.Set;
  */
 public final class SecretFile {
   private static final int LONGEST = 4096;
-  private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
+
+  /** Matches bytes: a UTF-8 byte-order mark, blank lines, and the secret. */
+  private static final Pattern SECRET =
+      Pattern.compile("(?:\\xEF\\xBB\\xBF)?+(?:[ \\t\\r\\n]*[\\r\\n])?+([^\\r\\n]*[^ \\t\\r\\n])");
+
+  private static final Pattern UTF_16 = Pattern.compile("\\xFF\\xFE|\\xFE\\xFF");
   private static final Set<PosixFilePermission> OTHERS =
       EnumSet.complementOf(
           EnumSet.of(
@@ -37,36 +46,27 @@ public final class SecretFile {
    * @throws Unusable with the cause and a remedy
    */
   public static byte[] read(Path file) throws Unusable {
-    byte[] buffer = new byte[LONGEST + 1];
-    try {
-      requirePrivate(file);
-      int length;
-      try (InputStream in = Files.newInputStream(file)) {
-        length = in.readNBytes(buffer, 0, buffer.length);
-      }
-      if (!TextFile.charset(buffer).equals(StandardCharsets.UTF_8)) {
+    check(file);
+    byte[] bytes = new byte[LONGEST + 1];
+    CharBuffer text = CharBuffer.allocate(0);
+    try (InputStream in = Files.newInputStream(file)) {
+      int length = in.readNBytes(bytes, 0, bytes.length);
+      // ISO 8859-1 has one character for each byte, so the secret need not be UTF-8.
+      text = StandardCharsets.ISO_8859_1.decode(ByteBuffer.wrap(bytes, 0, length));
+      Matcher secret = SECRET.matcher(text);
+      if (UTF_16.matcher(text).lookingAt()) {
         throw new Unusable("secret file " + file + " is UTF-16; " + TextFile.NotText.FIX);
-      }
-      int begin = startsWithMark(buffer) ? BYTE_ORDER_MARK.length : 0;
-      int end = begin; // Behind the last visible character of the line that starts at begin.
-      for (int i = begin; i < length && !(end > begin && endsLine(buffer[i])); i++) {
-        if (endsLine(buffer[i])) {
-          begin = end = i + 1;
-        } else if (buffer[i] != ' ' && buffer[i] != '\t') {
-          end = i + 1;
-        }
-      }
-      if (end > LONGEST) {
+      } else if (!secret.lookingAt()) {
+        throw new Unusable("secret file " + file + " is empty");
+      } else if (secret.end() > LONGEST) {
         throw new Unusable("secret file " + file + " is longer than " + LONGEST + " bytes");
       }
-      if (end == begin) {
-        throw new Unusable("secret file " + file + " is empty");
-      }
-      return Arrays.copyOfRange(buffer, begin, end);
+      return Arrays.copyOfRange(bytes, secret.start(1), secret.end(1));
     } catch (IOException e) {
       throw unusable(file, e);
     } finally {
-      Arrays.fill(buffer, (byte) 0);
+      Arrays.fill(bytes, (byte) 0);
+      Arrays.fill(text.array(), '\0');
     }
   }
 
@@ -81,14 +81,6 @@ public final class SecretFile {
     } catch (IOException e) {
       throw unusable(file, e);
     }
-  }
-
-  private static boolean startsWithMark(byte[] buffer) {
-    return Arrays.equals(buffer, 0, BYTE_ORDER_MARK.length, BYTE_ORDER_MARK, 0, 3);
-  }
-
-  private static boolean endsLine(byte b) {
-    return b == '\n' || b == '\r';
   }
 
   private static Unusable unusable(Path file, IOException e) {

@@ -1,5 +1,6 @@
 package ha.model.xml;
 
+import java.io.ByteArrayInputStream;
 import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import javax.xml.transform.stream.StreamSource;
 
 /** An element of an XML document. The parsers throw {@link InvalidXmlException}. */
 public final class XmlTree {
@@ -30,7 +32,7 @@ public final class XmlTree {
 
   /** The root element. Names have no prefixes, and a DOCTYPE is ignored. */
   public static XmlTree parse(String xml) {
-    return read(xml, false);
+    return read(source(xml), false, Integer.MAX_VALUE);
   }
 
   /**
@@ -38,23 +40,41 @@ public final class XmlTree {
    * which need not be declared. A DOCTYPE is refused.
    */
   public static XmlTree parseEditable(String xml) {
-    return read(xml, true);
+    return read(source(xml), true, Integer.MAX_VALUE);
   }
 
-  private static XmlTree read(String xml, boolean editable) {
+  /**
+   * Like {@link #parseEditable(String)}, for a file in the encoding that it declares.
+   *
+   * @param maxParts the maximum number of elements and attributes
+   */
+  public static XmlTree parseEditable(byte[] xml, int maxParts) {
+    return read(new StreamSource(new ByteArrayInputStream(xml)), true, maxParts);
+  }
+
+  private static StreamSource source(String xml) {
+    return new StreamSource(new StringReader(xml.strip()));
+  }
+
+  private static XmlTree read(StreamSource xml, boolean editable, int maxParts) {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, !editable);
     Deque<XmlTree> open = new ArrayDeque<>(List.of(new XmlTree(new QName(""))));
     try {
-      XMLStreamReader in = factory.createXMLStreamReader(new StringReader(xml.strip()));
+      XMLStreamReader in = factory.createXMLStreamReader(xml);
+      int parts = 0;
       while (in.hasNext()) {
         if (in.next() == XMLStreamConstants.DTD && editable) {
           throw new XMLStreamException("a DOCTYPE is not allowed", in.getLocation());
         } else if (in.isStartElement()) {
           if (editable && open.size() > MAX_EDITABLE_DEPTH) {
             throw new XMLStreamException("the elements are nested too deeply");
+          }
+          parts += 1 + in.getAttributeCount();
+          if (parts > maxParts) {
+            throw new XMLStreamException("there are too many elements");
           }
           XmlTree element = opened(in, editable);
           open.getLast().children.add(element);

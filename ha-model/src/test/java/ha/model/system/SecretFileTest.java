@@ -8,9 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretFileTest {
@@ -36,6 +38,42 @@ class SecretFileTest {
   @Test
   void whiteSpaceBeforeItBelongsToIt() throws Exception {
     assertThat(SecretFile.read(file("\n  key  \n", "rw-------"))).asString().isEqualTo("  key");
+  }
+
+  /** The results are those of 1.2.0. A changed byte would make a fence fail. */
+  @ParameterizedTest
+  @CsvSource({
+    "6bfc0a, 6bfc", // Latin-1
+    "ff6b, ff6b",
+    "6b856b0a, 6b856b", // NEL ends no line.
+    "6be280a86b, 6be280a86b", // Nor does U+2028.
+    "6b0b0c1c1f200a, 6b0b0c1c1f", // Only spaces and tabs are removed.
+    "6bc2a0, 6bc2a0",
+    "0c0a6b, 0c",
+    "6b00, 6b00",
+    "efbbbf206b, 206b",
+    "efbbbf0d0a0d0a6b0d0a78, 6b",
+    "efbbbfefbbbf6b, efbbbf6b",
+    "0aefbbbf6b, efbbbf6b",
+    "efbb, efbb",
+    "0afffe, fffe",
+    "200d09206b0d78, 09206b"
+  })
+  void keepsEveryByteOfTheSecret(String content, String secret) throws Exception {
+    Path file = Files.write(file("", "rw-------"), HexFormat.of().parseHex(content));
+
+    assertThat(SecretFile.read(file)).asHexString().isEqualToIgnoringCase(secret);
+  }
+
+  @Test
+  void onlyTheSecretMustEndWithinTheLimit() throws Exception {
+    String longest = "x".repeat(4095);
+    Path withNotes = file("\n" + longest + "\n" + "note\n".repeat(5000), "rw-------");
+    assertThat(SecretFile.read(withNotes)).asString().isEqualTo(longest);
+    Path cutOff = file("\n\n" + longest + "y", "rw-------");
+    assertThatThrownBy(() -> SecretFile.read(cutOff)).hasMessageContaining("longer than 4096");
+    Path onlyMark = file("\uFEFF\r\n", "rw-------");
+    assertThatThrownBy(() -> SecretFile.read(onlyMark)).hasMessageEndingWith("is empty");
   }
 
   @Test

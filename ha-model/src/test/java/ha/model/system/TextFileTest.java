@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TextFileTest {
   private static final String TEXT = "# Büro\nname: a\n\n";
@@ -37,13 +38,18 @@ class TextFileTest {
   }
 
   @Test
-  void ourOwnFileInALegacyCodePageIsRefusedWithItsLine() {
-    assertThatThrownBy(() -> TextFile.read(TEXT.replace("\n", "\r\n").getBytes(ISO_8859_1)))
-        .hasMessage("line 1, column 4: byte 0xFC is not valid UTF-8; save the file as UTF-8");
-    assertThatThrownBy(() -> TextFile.read("a\r\rb: 5 \u00B0C".getBytes(ISO_8859_1)))
-        .hasMessageStartingWith("line 3, column 6: byte 0xB0");
+  void ourOwnFileInAnotherEncodingIsRefused() {
+    assertThatThrownBy(() -> TextFile.read(TEXT.getBytes(ISO_8859_1)))
+        .hasMessage("the file has a byte that is not valid UTF-8; save the file as UTF-8");
     assertThatThrownBy(() -> TextFile.read("a: b\n".getBytes(UTF_16LE)))
-        .hasMessageStartingWith("line 1, column 2: the file contains a NUL byte");
+        .hasMessageStartingWith("the file contains a NUL byte");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "a", "ab", "abc"})
+  void mayBeShorterThanAMark(String text) throws Exception {
+    assertThat(TextFile.read(text.getBytes(UTF_8))).isEqualTo(text);
+    assertThat(TextFile.readAny(text.getBytes(UTF_8))).isEqualTo(text);
   }
 
   @Test

@@ -50,8 +50,8 @@ final class NodeConfigReaderTest {
     assertThatThrownBy(() -> NodeConfigReader.read(file, warnings::add))
         .hasMessage(
             file
-                + ":2:4: error: byte 0xFC is not valid UTF-8; expected text in UTF-8; fix: save the"
-                + " file as UTF-8 [config-encoding]");
+                + ":1:1: error: the file has a byte that is not valid UTF-8; expected text in"
+                + " UTF-8; fix: save the file as UTF-8 [config-encoding]");
   }
 
   @Test

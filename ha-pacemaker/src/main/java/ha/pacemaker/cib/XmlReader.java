@@ -1,9 +1,8 @@
 package ha.pacemaker.cib;
 
 import ha.model.system.TextFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -11,14 +10,11 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParser;
 import javax.xml.parsers.SAXParserFactory;
 import org.xml.sax.Attributes;
-import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
@@ -33,22 +29,21 @@ final class XmlReader extends DefaultHandler {
   /** No CIB has a tenth as many different names. */
   private static final int MAX_NAMES = 4096;
 
-  private static final Pattern DECLARATION = Pattern.compile("\\s*+<\\?xml\\s[^>]*\\?>");
-  private static final Pattern ENCODING =
-      Pattern.compile("<\\?xml\\s[^>]*encoding\\s*=\\s*[\"']([^\"']*)");
-
   private final String file;
   private final byte[] xml;
   private final String text;
   private final StartTagCursor cursor;
   private final Map<String, String> localNames = new HashMap<>();
   private final Deque<XmlElement> open = new ArrayDeque<>();
-  private boolean encodingChecked;
+
+  /** The white space at the start, which the parser would refuse before an XML declaration. */
+  private final String indent;
 
   private XmlReader(String file, byte[] xml) {
     this.file = file;
     this.xml = xml;
-    this.text = withoutDeclaration(TextFile.readAny(xml));
+    this.text = TextFile.readAny(xml);
+    this.indent = new String(xml, 0, leadingSpace(xml), StandardCharsets.US_ASCII);
     this.cursor = new StartTagCursor(text);
   }
 
@@ -59,32 +54,15 @@ final class XmlReader extends DefaultHandler {
    *     or too deep
    */
   static XmlElement read(String file, byte[] xml) {
-    return new XmlReader(file, toUnicode(file, xml)).root();
+    return new XmlReader(file, xml).root();
   }
 
-  /** Converts a document that declares another encoding to UTF-8. */
-  private static byte[] toUnicode(String file, byte[] xml) {
-    String start = new String(xml, 0, Math.min(xml.length, 200), StandardCharsets.ISO_8859_1);
-    Matcher declared = ENCODING.matcher(start);
-    if (!declared.lookingAt()) {
-      return xml;
+  private static int leadingSpace(byte[] xml) {
+    int length = 0;
+    while (length < xml.length && Character.isWhitespace(xml[length])) {
+      length++;
     }
-    try {
-      Charset charset = Charset.forName(start.substring(declared.start(1), declared.end(1)));
-      return charset.equals(StandardCharsets.UTF_8)
-          ? xml
-          : new String(xml, charset).getBytes(StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(file + ":1:1: not readable as XML: unknown encoding", e);
-    }
-  }
-
-  /** Replaces the XML declaration with spaces, because the parser refuses blank lines before it. */
-  private static String withoutDeclaration(String text) {
-    Matcher declaration = DECLARATION.matcher(text);
-    return declaration.lookingAt()
-        ? declaration.group().replaceAll("\\S", " ") + text.substring(declaration.end())
-        : text;
+    return length;
   }
 
   private static SAXParser newParser() {
@@ -112,7 +90,9 @@ final class XmlReader extends DefaultHandler {
     XmlElement document = new XmlElement("", new String[0], file, 1, 1);
     open.push(document);
     try {
-      newParser().parse(new InputSource(new StringReader(text)), this);
+      newParser()
+          .parse(
+              new ByteArrayInputStream(xml, indent.length(), xml.length - indent.length()), this);
     } catch (SAXException | IOException e) {
       throw syntaxError(e);
     }
@@ -128,7 +108,7 @@ final class XmlReader extends DefaultHandler {
       String name = attributes.getQName(i);
       if (!name.equals("xmlns") && !name.startsWith("xmlns:")) {
         pairs[count++] = withoutPrefix(name);
-        pairs[count++] = checkEncoding(attributes.getValue(i));
+        pairs[count++] = attributes.getValue(i);
       }
     }
     String[] used = count == pairs.length ? pairs : Arrays.copyOf(pairs, count);
@@ -148,33 +128,23 @@ final class XmlReader extends DefaultHandler {
     return localNames.computeIfAbsent(name, n -> n.substring(n.indexOf(':') + 1).intern());
   }
 
-  /** Invalid bytes are decoded as U+FFFD. That is harmless in a comment, but changes a value. */
-  private String checkEncoding(String value) {
-    if (!encodingChecked && value.indexOf(0xFFFD) >= 0) {
-      try {
-        var _ = TextFile.read(xml);
-      } catch (TextFile.NotText e) {
-        throw unreadable(e.line, e.column, e.found);
-      }
-      encodingChecked = true;
-    }
-    return value;
-  }
-
   private IllegalArgumentException syntaxError(Exception cause) {
     cursor.advance();
     if (cursor.isAt("<!DOCTYPE")) {
       return unreadable("a DOCTYPE declaration is not allowed");
     }
-    String reason = advice() + cause.getMessage();
+    String reason = advice(cause) + cause.getMessage();
+    int skippedLines = (int) (indent + "<").lines().count() - 1;
     return cause instanceof SAXParseException at && at.getLineNumber() > 0
-        ? unreadable(at.getLineNumber(), at.getColumnNumber(), reason)
+        ? unreadable(skippedLines + at.getLineNumber(), at.getColumnNumber(), reason)
         : unreadable(reason);
   }
 
   /** The parser's own messages do not explain the common mistakes in copying a file. */
-  private String advice() {
-    if (!text.stripLeading().startsWith("<")) {
+  private String advice(Exception error) {
+    if (error instanceof IOException || error.getCause() instanceof IOException) {
+      return "save the file as UTF-8, and correct the encoding in its XML declaration: ";
+    } else if (!text.stripLeading().startsWith("<")) {
       return "remove the text before the XML, such as a shell prompt: ";
     }
     for (XmlElement root : open.getLast().children()) {

@@ -102,18 +102,21 @@ class XmlReaderTest {
         .hasMessageStartingWith("x:");
   }
 
-  @Test
-  void rejectsInvalidUtf8() {
-    byte[] bytes = "<a b='ü'/>".getBytes(StandardCharsets.ISO_8859_1);
+  @ParameterizedTest
+  @ValueSource(strings = {"\n<a b='ü'/>", "\r\n<!-- ü --><a/>"})
+  void rejectsInvalidUtf8(String xml) {
+    byte[] bytes = xml.getBytes(StandardCharsets.ISO_8859_1);
 
-    assertThatThrownBy(() -> XmlReader.read("x", bytes)).hasMessageStartingWith("x:1:");
+    assertThatThrownBy(() -> XmlReader.read("x", bytes))
+        .hasMessageStartingWith("x:2:")
+        .hasMessageContaining("save the file as UTF-8");
   }
 
   @Test
   void harmlessResultsOfManualEditingAreAccepted() {
     String xml = "\n<?xml version='1.0'?>\n<!-- ü -->\n <a p:b='1'/>";
 
-    XmlElement root = XmlReader.read("x", xml.getBytes(StandardCharsets.ISO_8859_1));
+    XmlElement root = XmlReader.read("x", xml.getBytes(StandardCharsets.UTF_8));
 
     assertThat(root.value("b")).isEqualTo("1");
     assertThat(root.position()).hasToString("x:4:2");

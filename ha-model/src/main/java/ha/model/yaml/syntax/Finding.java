@@ -51,7 +51,7 @@ public record Finding(
     return new Finding(
         FindingCode.CONFIG_ENCODING,
         Severity.ERROR,
-        new SourcePosition(file, e.line, e.column),
+        new SourcePosition(file, 1, 1),
         e.found,
         NotText.EXPECTED,
         NotText.FIX);
