@@ -92,7 +92,7 @@ final class MalformedRequestsTest extends ConsoleScene {
             .read(
                 "test.yaml",
                 """
-                cluster: {name: test}
+                cluster: {name: test, fencing: false}
                 nodes: {alice: {links: [127.0.0.1]}}
                 resources: {web: {agent: xen, with: {config: /web.cfg}}}
                 """)
