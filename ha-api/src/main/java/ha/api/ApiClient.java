@@ -1,7 +1,6 @@
 package ha.api;
 
 import ha.api.ApiError.Kind;
-import ha.model.json.QuickJson;
 import ha.model.message.Fix;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
@@ -164,18 +163,13 @@ public final class ApiClient {
   private <Q extends Record, A> Reply<A> read(Endpoint<Q, A> endpoint, HttpAnswer answer) {
     try {
       if (answer.status() == 200) {
-        return new Reply.Done<>(body(answer, endpoint.answer()));
+        return new Reply.Done<>(ApiJson.read(answer.body(), endpoint.answer()));
       }
-      return new Reply.Failed<>(body(answer, ApiError.class));
+      return new Reply.Failed<>(ApiJson.read(answer.body(), ApiError.class));
     } catch (IllegalArgumentException e) {
       return new Reply.Failed<>(
           broken("HTTP status " + answer.status() + ", and the response is " + e.getMessage()));
     }
-  }
-
-  private static <T> T body(HttpAnswer answer, Class<T> type) {
-    byte[] json = answer.body();
-    return QuickJson.read(json, type).orElseGet(() -> ApiJson.read(json, type));
   }
 
   private static Fix otherSocket() {

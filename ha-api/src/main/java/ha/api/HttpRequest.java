@@ -1,7 +1,6 @@
 package ha.api;
 
 import ha.model.json.Json;
-import ha.model.json.QuickJson;
 import java.nio.charset.StandardCharsets;
 
 /** Serializes HTTP/1.1 requests (RFC 9112). */
@@ -16,7 +15,7 @@ final class HttpRequest {
         yield head("GET", target, "").getBytes(StandardCharsets.US_ASCII);
       }
       case POST -> {
-        byte[] body = QuickJson.bytes(request).orElseGet(() -> Json.bytes(request));
+        byte[] body = Json.bytes(request);
         String about = "Content-Type: application/json\r\nContent-Length: " + body.length + "\r\n";
         // The node is in the URL, so that a daemon can route the request without parsing it.
         String target =

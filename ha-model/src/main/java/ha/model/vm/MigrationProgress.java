@@ -3,8 +3,6 @@ package ha.model.vm;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.json.Json;
-import ha.model.json.QuickJson;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -49,10 +47,7 @@ public record MigrationProgress(
   public static Optional<MigrationProgress> of(Map<String, String> attributes, ResourceId vm) {
     try {
       return Optional.ofNullable(attributes.get(attribute(vm)))
-          .map(value -> value.getBytes(StandardCharsets.UTF_8))
-          .map(json ->
-              QuickJson.read(json, MigrationProgress.class)
-                  .orElseGet(() -> Json.read(json, MigrationProgress.class)));
+          .map(json -> Json.read(json, MigrationProgress.class));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -1,11 +1,12 @@
 package ha.pacemaker.report;
 
-import static ha.pacemaker.report.JsonLine.object;
+import static ha.model.json.JsonSchemas.object;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.Definitions;
+import ha.model.json.Json;
 import ha.model.key.Spelling;
 import ha.model.plan.Decision;
 import ha.model.plan.Placement;
@@ -72,12 +73,12 @@ public final class CorpusJson {
     if (!failing.isEmpty()) {
       line.put("failures", failing.stream().map(CannotRun::text).toList());
     }
-    return JsonLine.write(line);
+    return Json.text(line);
   }
 
   /** The line for an input that could not be read. */
   public static String error(String test, String message) {
-    return JsonLine.write(object("test", test, "error", message));
+    return Json.text(object("test", test, "error", message));
   }
 
   private Map<String, Object> multiset(Plan plan, SimulationArtifacts simulated) {
