@@ -19,13 +19,18 @@ public final class QueryString {
 
   /** {@code query}'s components that are set, joined by {@code &}; empty if none is. */
   public static String of(Record query) {
-    Map<?, ?> values = Json.read(Json.bytes(query), Map.class);
+    // Without Jackson, whose serializers would slow down the start of every query of hactl.
     List<String> parts = new ArrayList<>();
-    values.forEach((name, value) -> {
-      if (value != null) {
-        parts.add(name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8));
-      }
-    });
+    for (RecordComponent parameter : query.getClass().getRecordComponents()) {
+      Object value = ApiJson.get(parameter.getAccessor(), query);
+      Optional<?> given =
+          value instanceof Optional<?> optional ? optional : Optional.ofNullable(value);
+      given.ifPresent(set ->
+          parts.add(
+              parameter.getName()
+                  + "="
+                  + URLEncoder.encode(set.toString(), StandardCharsets.UTF_8)));
+    }
     return String.join("&", parts);
   }
 

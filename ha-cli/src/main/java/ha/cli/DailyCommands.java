@@ -27,6 +27,7 @@ public final class DailyCommands {
           "status",
           "explain service",
           "history",
+          "drbd fence-peer r0 --peer bob",
           "migrate service --to bob",
           "migrate service --to bob --no-wait --yes");
 

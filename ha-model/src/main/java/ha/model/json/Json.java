@@ -24,6 +24,7 @@ public final class Json {
   static final JsonMapper MAPPER =
       JsonMapper.builder()
           .addModule(PlainValues.module())
+          .addModule(RecordConstructors.module())
           .withConfigOverride(List.class, Json::emptyIfAbsent)
           .withConfigOverride(SortedMap.class, Json::emptyIfAbsent)
           .annotationIntrospector(new SealedTypes())
