@@ -53,14 +53,14 @@ public record StatusProblem(
         node,
         kind.text(),
         Optional.empty(),
-        kind.next(),
+        kind.message().next(),
         Optional.empty(),
-        Fix.text(kind.fixes()),
+        Fix.text(kind.message().fixes()),
         Optional.of(kind.code()),
         kind.fields(),
-        kind.fixes(),
-        Optional.of(kind.subject()).filter(subject -> !subject.isEmpty()),
-        Optional.of(kind.needsAction()));
+        kind.message().fixes(),
+        Optional.of(kind.message().subject()).filter(subject -> !subject.isEmpty()),
+        Optional.of(kind.message().needsAction()));
   }
 
   /** A problem of one node. */

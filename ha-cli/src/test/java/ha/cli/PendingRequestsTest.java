@@ -13,6 +13,7 @@ import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.time.Duration;
@@ -118,13 +119,9 @@ class PendingRequestsTest extends CommandTest {
 
   private record StartFailed() implements ProblemKind {
     @Override
-    public String text() {
-      return "web-server failed to start on bob: invalid nginx.conf";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(Fix.hactl("cleanup", "web-server"));
+    public Message message() {
+      return Message.of("web-server failed to start on bob: invalid nginx.conf")
+          .fixes(Fix.hactl("cleanup", "web-server"));
     }
   }
 }

@@ -4,6 +4,7 @@ import ha.api.StatusProblem;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.util.List;
@@ -12,24 +13,14 @@ import java.util.Set;
 /** A job cannot continue without a node. */
 public record JobWaiting(long job, String title, NodeName node) implements ProblemKind {
   @Override
-  public String text() {
-    return "job " + job + " (" + title + ") is waiting for " + node + ", which is offline";
-  }
-
-  @Override
-  public String next() {
-    return "the job continues when the node has rejoined";
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(
-        Fix.hactl("jobs", "cancel", job, "--force").after("if the node is permanently lost, run"));
-  }
-
-  @Override
-  public String subject() {
-    return Long.toString(job);
+  public Message message() {
+    return Message.of(
+            "job " + job + " (" + title + ") is waiting for " + node + ", which is offline")
+        .next("the job continues when the node has rejoined")
+        .fixes(
+            Fix.hactl("jobs", "cancel", job, "--force")
+                .after("if the node is permanently lost, run"))
+        .subject(Long.toString(job));
   }
 
   public static List<StatusProblem> find(ClusterRecord record, Set<NodeName> members) {

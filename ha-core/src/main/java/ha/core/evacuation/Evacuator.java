@@ -40,7 +40,7 @@ public final class Evacuator {
 
   /** Whether the last check found an unreachable VM that is about to be migrated. */
   public boolean isUrgent() {
-    return status.unreachable().stream().anyMatch(vm -> !vm.needsAction());
+    return status.unreachable().stream().anyMatch(vm -> !vm.message().needsAction());
   }
 
   /** Returns the events for the core of the leader, whose view this must be. */

@@ -5,6 +5,7 @@ import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.message.Described;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import java.util.List;
 import java.util.Optional;
@@ -58,16 +59,13 @@ public interface AlertEvents {
 
   record AlertsDropped(String recipient, long total, NodeName sender) implements ProblemKind {
     @Override
-    public String text() {
-      return "alerts for recipient %s were dropped (at least %s in total)"
-          .formatted(recipient, Phrases.counted(total, "alert"));
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.run("journalctl", "-u", "had", "--grep", "dropped")
-              .after("to read the dropped alerts, run on " + sender));
+    public Message message() {
+      return Message.of(
+              "alerts for recipient %s were dropped (at least %s in total)"
+                  .formatted(recipient, Phrases.counted(total, "alert")))
+          .fixes(
+              Fix.run("journalctl", "-u", "had", "--grep", "dropped")
+                  .after("to read the dropped alerts, run on " + sender));
     }
   }
 }

@@ -8,6 +8,7 @@ import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.util.List;
@@ -43,12 +44,7 @@ public record FailoverAtRisk(NodeName node, List<ResourceId> resources, String d
   }
 
   @Override
-  public String text() {
-    return detail;
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(Fix.hactl("status"));
+  public Message message() {
+    return Message.of(detail).fixes(Fix.hactl("status"));
   }
 }

@@ -19,6 +19,7 @@ import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeLoss;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.snapshot.OperationRecord;
@@ -46,8 +47,8 @@ class AlertingTest {
   /** A problem whose identity is its subject. */
   public record Sample(String subject, String text, String next) implements ProblemKind {
     @Override
-    public List<Fix> fixes() {
-      return List.of(Fix.hactl("explain", "web"));
+    public Message message() {
+      return Message.of(text).next(next).fixes(Fix.hactl("explain", "web")).subject(subject);
     }
   }
 

@@ -7,7 +7,7 @@ import ha.fencing.device.PowerState;
 import ha.fencing.device.Secret;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.IpmiMessage;
 import ha.fencing.ipmi.wire.Privilege;
 import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.model.Durations;
@@ -103,15 +103,15 @@ final class IpmiOperation implements AutoCloseable {
    * even with a wrong password.
    */
   Optional<byte[]> systemGuid() {
-    Message request =
-        Message.request(IpmiCodes.APPLICATION, IpmiCodes.GET_SYSTEM_GUID, 1, Bytes.of());
+    IpmiMessage request =
+        IpmiMessage.request(IpmiCodes.APPLICATION, IpmiCodes.GET_SYSTEM_GUID, 1, Bytes.of());
     try {
-      Message answer =
+      IpmiMessage answer =
           link.exchange(
               () -> RmcpPacket.sessionless(request.bytes()),
               frame ->
                   frame instanceof RmcpPacket.Sessionless bare
-                      ? Message.parse(bare.message()).filter(m -> m.answers(request))
+                      ? IpmiMessage.parse(bare.message()).filter(m -> m.answers(request))
                       : Optional.empty());
       return answer.completion() == IpmiCodes.OK
           ? Optional.of(answer.responseData())

@@ -2,7 +2,7 @@ package ha.fencing.ipmi;
 
 import ha.fencing.BmcSensors;
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.IpmiMessage;
 import ha.fencing.sensors.SensorList;
 import ha.fencing.sensors.SensorState;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class IpmiSensors {
 
   private static Optional<SensorState> state(IpmiSession session, SensorRecord sensor)
       throws IpmiFailure {
-    Message response =
+    IpmiMessage response =
         session.askOnce(
             sensor.lun(), IpmiCodes.SENSOR, IpmiCodes.GET_SENSOR_READING, sensor.number());
     return switch (response.completion()) {

@@ -4,7 +4,7 @@ import ha.fencing.device.Cause;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.CipherSuite;
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.IpmiMessage;
 import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.SequenceWindow;
 import ha.fencing.ipmi.wire.SessionCipher;
@@ -28,7 +28,7 @@ final class IpmiSession {
   private final SequenceWindow window = new SequenceWindow();
   private int sessionSequence;
   private int requestSequence;
-  private Optional<Message> lastDown = Optional.empty();
+  private Optional<IpmiMessage> lastDown = Optional.empty();
   private byte[] lastDownDatagram = new byte[0];
   private OptionalInt lateAnswer = OptionalInt.empty();
 
@@ -53,7 +53,7 @@ final class IpmiSession {
   byte[] call(int networkFunction, int command, int... data) throws IpmiFailure {
     boolean busy = false;
     while (true) {
-      Message answer;
+      IpmiMessage answer;
       try {
         answer = askOnce(0, networkFunction, command, data);
       } catch (IpmiFailure e) {
@@ -87,8 +87,8 @@ final class IpmiSession {
   }
 
   /** Returns the first response of a logical unit, whatever its completion code. */
-  Message askOnce(int lun, int networkFunction, int command, int... data) throws IpmiFailure {
-    Message request = request(networkFunction, command, data);
+  IpmiMessage askOnce(int lun, int networkFunction, int command, int... data) throws IpmiFailure {
+    IpmiMessage request = request(networkFunction, command, data);
     // Each attempt has a new session sequence number. The first response is used.
     return link.exchange(() -> seal(request.bytes(lun)), frame -> answer(frame, request));
   }
@@ -123,7 +123,8 @@ final class IpmiSession {
    * response was lost. The caller then checks the power state instead.
    */
   Sent powerDown() throws IpmiFailure {
-    Message request = request(IpmiCodes.CHASSIS, IpmiCodes.CHASSIS_CONTROL, IpmiCodes.POWER_DOWN);
+    IpmiMessage request =
+        request(IpmiCodes.CHASSIS, IpmiCodes.CHASSIS_CONTROL, IpmiCodes.POWER_DOWN);
     byte[] datagram = seal(request.bytes());
     lastDown = Optional.of(request);
     lastDownDatagram = datagram;
@@ -181,28 +182,31 @@ final class IpmiSession {
     }
   }
 
-  private Message request(int networkFunction, int command, int... data) {
+  private IpmiMessage request(int networkFunction, int command, int... data) {
     requestSequence = requestSequence % 63 + 1;
-    return Message.request(networkFunction, command, requestSequence, Bytes.of(data));
+    return IpmiMessage.request(networkFunction, command, requestSequence, Bytes.of(data));
   }
 
   private byte[] seal(byte[] request) {
     return cipher.seal(IpmiCodes.IPMI, bmcSession, ++sessionSequence, request);
   }
 
-  private Optional<Message> answer(RmcpPacket frame, Message request) {
-    Optional<Message> message = open(frame);
+  private Optional<IpmiMessage> answer(RmcpPacket frame, IpmiMessage request) {
+    Optional<IpmiMessage> message = open(frame);
     if (message.isPresent() && lastDown.filter(d -> message.get().answers(d)).isPresent()) {
       lateAnswer = OptionalInt.of(message.get().completion());
     }
     return message.filter(m -> m.answers(request));
   }
 
-  private Optional<Message> open(RmcpPacket frame) {
+  private Optional<IpmiMessage> open(RmcpPacket frame) {
     return frame instanceof RmcpPacket.Plus plus
             && plus.type() == IpmiCodes.IPMI
             && plus.session() == consoleSession
-        ? cipher.open(plus).filter(p -> window.accept(plus.sequence())).flatMap(Message::authentic)
+        ? cipher
+            .open(plus)
+            .filter(p -> window.accept(plus.sequence()))
+            .flatMap(IpmiMessage::authentic)
         : Optional.empty();
   }
 

@@ -3,7 +3,7 @@ package ha.fencing.ipmi;
 import ha.fencing.device.Cause;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.IpmiMessage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -32,7 +32,7 @@ final class SdrCache {
   private int reservation;
 
   List<SensorRecord> sensors(IpmiSession session) throws IpmiFailure {
-    Message response = session.askOnce(0, IpmiCodes.STORAGE, IpmiCodes.GET_SDR_REPOSITORY_INFO);
+    IpmiMessage response = session.askOnce(0, IpmiCodes.STORAGE, IpmiCodes.GET_SDR_REPOSITORY_INFO);
     if (response.completion() == IpmiCodes.INVALID_COMMAND) {
       return List.of();
     }
@@ -79,7 +79,7 @@ final class SdrCache {
   private byte[] read(IpmiSession session, int offset, int count) throws IpmiFailure {
     for (int attempt = 1; ; attempt++) {
       int[] request = {reservation, reservation >> 8, next, next >> 8, offset, count};
-      Message response = session.askOnce(0, IpmiCodes.STORAGE, IpmiCodes.GET_SDR, request);
+      IpmiMessage response = session.askOnce(0, IpmiCodes.STORAGE, IpmiCodes.GET_SDR, request);
       if (response.completion() != IpmiCodes.RESERVATION_CANCELED || attempt == MAX_ATTEMPTS) {
         return require(response, 2 + count);
       }
@@ -88,14 +88,14 @@ final class SdrCache {
   }
 
   private void reserve(IpmiSession session) throws IpmiFailure {
-    Message response = session.askOnce(0, IpmiCodes.STORAGE, IpmiCodes.RESERVE_SDR_REPOSITORY);
+    IpmiMessage response = session.askOnce(0, IpmiCodes.STORAGE, IpmiCodes.RESERVE_SDR_REPOSITORY);
     reservation =
         response.completion() == IpmiCodes.INVALID_COMMAND
             ? 0
             : Bytes.int16(require(response, 2), 0);
   }
 
-  private static byte[] require(Message response, int length) throws IpmiFailure {
+  private static byte[] require(IpmiMessage response, int length) throws IpmiFailure {
     byte[] data = response.responseData();
     if (response.completion() != IpmiCodes.OK || data.length < length) {
       throw IpmiFailure.ended(

@@ -9,7 +9,7 @@ import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceResult;
 import ha.fencing.ipmi.sim.BmcFaults;
 import ha.fencing.ipmi.wire.CipherSuite;
-import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.IpmiMessage;
 import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.SequenceWindow;
 import ha.fencing.ipmi.wire.SessionCipher;
@@ -84,7 +84,8 @@ class MalformedPacketsTest {
     List<byte[]> all = new ArrayList<>();
     if (frame.isPresent() && frame.get() instanceof RmcpPacket.Plus plus && plus.secured()) {
       for (int sequence = 0; sequence < 64; sequence++) {
-        Message off = Message.request(0, 1, sequence).response(0, (byte) 0, (byte) 0, (byte) 0);
+        IpmiMessage off =
+            IpmiMessage.request(0, 1, sequence).response(0, (byte) 0, (byte) 0, (byte) 0);
         all.add(RmcpPacket.bare(0, off.bytes()));
         byte[] key = new byte[20];
         all.add(

@@ -6,6 +6,7 @@ import ha.model.ResourceId;
 import ha.model.message.Coded;
 import ha.model.message.Described;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import java.util.List;
 
@@ -38,14 +39,11 @@ public interface GuestEvents {
   /** A stop has powered off a guest that had not shut down. It is also shown as a problem. */
   record VmForcedOff(ResourceId resource, NodeName node, String cause) implements ProblemKind {
     @Override
-    public String text() {
-      return "%s was powered off by force on %s: %s".formatted(resource, node, cause);
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.hactl("cleanup", resource).after("check the guest's data, then clear this warning"));
+    public Message message() {
+      return Message.of("%s was powered off by force on %s: %s".formatted(resource, node, cause))
+          .fixes(
+              Fix.hactl("cleanup", resource)
+                  .after("check the guest's data, then clear this warning"));
     }
   }
 

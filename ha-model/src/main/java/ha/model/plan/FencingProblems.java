@@ -2,9 +2,9 @@ package ha.model.plan;
 
 import ha.model.NodeName;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Meaning.Unavailable;
-import java.util.List;
 
 /** The problems that a plan reports about fencing. */
 public interface FencingProblems {
@@ -24,8 +24,7 @@ public interface FencingProblems {
 
     FenceRequired withCause(String precise);
 
-    @Override
-    default String text() {
+    default String requirement() {
       return new Unavailable(node(), Unavailable.Because.MUST_BE_FENCED, cause()).text();
     }
   }
@@ -38,8 +37,9 @@ public interface FencingProblems {
     }
 
     @Override
-    public String next() {
-      return "the cluster fences the node and then recovers its resources";
+    public Message message() {
+      return Message.of(requirement())
+          .next("the cluster fences the node and then recovers its resources");
     }
   }
 
@@ -51,23 +51,11 @@ public interface FencingProblems {
     }
 
     @Override
-    public String text() {
-      return FenceRequired.super.text() + "; the cluster is in maintenance";
-    }
-
-    @Override
-    public String next() {
-      return "the cluster fences the node when maintenance is turned off";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(Fix.hactl("maintenance", "off"));
-    }
-
-    @Override
-    public boolean needsAction() {
-      return true;
+    public Message message() {
+      return Message.of(requirement() + "; the cluster is in maintenance")
+          .next("the cluster fences the node when maintenance is turned off")
+          .fixes(Fix.hactl("maintenance", "off"))
+          .needsAction(true);
     }
   }
 
@@ -97,29 +85,22 @@ public interface FencingProblems {
     }
 
     @Override
-    public String text() {
-      return "node " + node + " must be fenced (" + cause + "), but " + obstacle.text();
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(confirm(node).after("make sure that " + node + " is powered off, then run"));
+    public Message message() {
+      return Message.of("node " + node + " must be fenced (" + cause + "), but " + obstacle.text())
+          .fixes(confirm(node).after("make sure that " + node + " is powered off, then run"));
     }
   }
 
   /** Fencing is enabled without any device, so no resource is managed. */
   record FencingNotConfigured() implements ProblemKind {
     @Override
-    public String text() {
-      return "no resource is started or stopped: fencing is enabled, but no fence device is"
-          + " configured";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.advice("add a fence device for each node under 'fence-devices'"),
-          Fix.advice("set 'fencing: false' under 'cluster' if the nodes share no data"));
+    public Message message() {
+      return Message.of(
+              "no resource is started or stopped: fencing is enabled, but no fence device is"
+                  + " configured")
+          .fixes(
+              Fix.advice("add a fence device for each node under 'fence-devices'"),
+              Fix.advice("set 'fencing: false' under 'cluster' if the nodes share no data"));
     }
   }
 }

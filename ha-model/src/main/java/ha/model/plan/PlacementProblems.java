@@ -4,6 +4,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,19 +37,11 @@ public interface PlacementProblems {
 
     WaitsFor waitsFor();
 
-    @Override
-    default String next() {
-      return waitsFor().next;
-    }
-
-    @Override
-    default List<Fix> fixes() {
-      return List.of(fix());
-    }
-
-    @Override
-    default boolean needsAction() {
-      return waitsFor() != WaitsFor.JOINING;
+    default Message unplaced(String text) {
+      return Message.of(text)
+          .next(waitsFor().next)
+          .fixes(fix())
+          .needsAction(waitsFor() != WaitsFor.JOINING);
     }
 
     @Override
@@ -73,9 +66,9 @@ public interface PlacementProblems {
       Fix fix)
       implements Unplaced {
     @Override
-    public String text() {
+    public Message message() {
       String on = target.map(node -> " on " + node).orElse("");
-      return resource + " should " + action + on + " but cannot: " + reason;
+      return unplaced(resource + " should " + action + on + " but cannot: " + reason);
     }
   }
 
@@ -83,8 +76,8 @@ public interface PlacementProblems {
   record ResourceCannotStart(ResourceId resource, String reason, WaitsFor waitsFor, Fix fix)
       implements Unplaced {
     @Override
-    public String text() {
-      return resource + " is stopped: " + reason;
+    public Message message() {
+      return unplaced(resource + " is stopped: " + reason);
     }
   }
 
@@ -110,27 +103,20 @@ public interface PlacementProblems {
   record NoEligibleNode(ResourceId resource, List<Exclusion> exclusions, WaitsFor waitsFor, Fix fix)
       implements Unplaced {
     @Override
-    public String text() {
-      return resource + " cannot run on any node: " + Exclusion.text(exclusions);
-    }
-
-    @Override
-    public String next() {
-      return "the cluster starts the resource as soon as a node can run it";
+    public Message message() {
+      return unplaced(resource + " cannot run on any node: " + Exclusion.text(exclusions))
+          .next("the cluster starts the resource as soon as a node can run it");
     }
   }
 
   /** Ordering constraints make these actions wait for each other. */
   record OrderingCycle(List<String> actions) implements ProblemKind {
     @Override
-    public String text() {
-      return "ordering constraints form a cycle: " + String.join(", then ", actions);
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.hactl("config", "edit").after("remove one of the constraints between these actions"));
+    public Message message() {
+      return Message.of("ordering constraints form a cycle: " + String.join(", then ", actions))
+          .fixes(
+              Fix.hactl("config", "edit")
+                  .after("remove one of the constraints between these actions"));
     }
   }
 }

@@ -45,18 +45,18 @@ public record Problem(
 
   @JsonProperty("next")
   public String next() {
-    return kind.next();
+    return kind.message().next();
   }
 
   @JsonProperty("fixes")
   public List<Fix> fixes() {
-    return kind.fixes();
+    return kind.message().fixes();
   }
 
   /** The fixes as one text. */
   @JsonProperty("remedy")
   public String remedy() {
-    return Fix.text(kind.fixes());
+    return Fix.text(kind.message().fixes());
   }
 
   /** How serious a problem is. */

@@ -6,6 +6,7 @@ import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import java.time.Duration;
 import java.util.List;
@@ -54,23 +55,11 @@ public interface ResourceProblems {
   record StandbyAfterFailure(ResourceId resource, NodeName node, String operation, String result)
       implements AfterFailure {
     @Override
-    public String text() {
-      return failure() + "; the node is put on standby";
-    }
-
-    @Override
-    public String next() {
-      return "the node's resources move to other nodes";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(cleanupAfterRepair(resource, Optional.of(node)));
-    }
-
-    @Override
-    public boolean needsAction() {
-      return true;
+    public Message message() {
+      return Message.of(failure() + "; the node is put on standby")
+          .next("the node's resources move to other nodes")
+          .fixes(cleanupAfterRepair(resource, Optional.of(node)))
+          .needsAction(true);
     }
   }
 
@@ -78,28 +67,17 @@ public interface ResourceProblems {
   record LiveMigrationFailed(ResourceId resource, NodeName node, String operation, String result)
       implements AfterFailure {
     @Override
-    public String text() {
-      return failure() + "; " + resource + " keeps running there";
-    }
-
-    @Override
-    public String next() {
-      return "the resource stays on "
-          + node
-          + ", with its dependencies, until the failure is cleared";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          cleanupAfterRepair(resource, Optional.empty()),
-          Fix.hactl("restart", resource.base())
-              .after("move the resource by stopping and starting it"));
-    }
-
-    @Override
-    public boolean needsAction() {
-      return true;
+    public Message message() {
+      return Message.of(failure() + "; " + resource + " keeps running there")
+          .next(
+              "the resource stays on "
+                  + node
+                  + ", with its dependencies, until the failure is cleared")
+          .fixes(
+              cleanupAfterRepair(resource, Optional.empty()),
+              Fix.hactl("restart", resource.base())
+                  .after("move the resource by stopping and starting it"))
+          .needsAction(true);
     }
   }
 
@@ -107,25 +85,16 @@ public interface ResourceProblems {
   record MigrationImpossible(ResourceId resource, NodeName node, NodeName target)
       implements ProblemKind {
     @Override
-    public String text() {
-      return resource + " cannot migrate live to " + target + " now, and keeps running on " + node;
-    }
-
-    @Override
-    public String next() {
-      return "the migration starts when it is possible again, unless the standby or move has ended";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.hactl("status", "--node", target).after("check the target"),
-          Fix.hactl("stop", resource.base()).after("stop the resource"));
-    }
-
-    @Override
-    public boolean needsAction() {
-      return true;
+    public Message message() {
+      return Message.of(
+              resource + " cannot migrate live to " + target + " now, and keeps running on " + node)
+          .next(
+              "the migration starts when it is possible again, unless the standby or move has"
+                  + " ended")
+          .fixes(
+              Fix.hactl("status", "--node", target).after("check the target"),
+              Fix.hactl("stop", resource.base()).after("stop the resource"))
+          .needsAction(true);
     }
   }
 
@@ -133,16 +102,14 @@ public interface ResourceProblems {
   record ResourceBlocked(ResourceId resource, NodeName node, String operation, String result)
       implements AfterFailure {
     @Override
-    public String text() {
-      return failure() + "; " + resource + " is blocked";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          cleanup(resource)
-              .after(
-                  "check the state of the resource on " + node + " and fix it manually, then run"));
+    public Message message() {
+      return Message.of(failure() + "; " + resource + " is blocked")
+          .fixes(
+              cleanup(resource)
+                  .after(
+                      "check the state of the resource on "
+                          + node
+                          + " and fix it manually, then run"));
     }
   }
 
@@ -181,8 +148,27 @@ public interface ResourceProblems {
       Duration failureTimeout)
       implements ProblemKind {
     @Override
-    public String text() {
-      return resource + " " + failedOn(List.of(node));
+    public Message message() {
+      return Message.of(resource + " " + failedOn(List.of(node)))
+          .next(nextStep())
+          .fixes(cleanupAfterRepair(resource, Optional.of(node)))
+          .needsAction(retry == Retry.NONE && failureTimeout.isZero());
+    }
+
+    private String nextStep() {
+      if (limit == FailureLimit.FENCING) {
+        return "to avoid fencing the node again, the cluster does not start the resource on that"
+            + " node until you run hactl cleanup";
+      }
+      return switch (retry) {
+        case SCHEDULED -> "the cluster retries it there";
+        case IF_NO_OTHER_NODE ->
+            "the cluster retries the resource on that node if no other node runs the resource";
+        case NONE ->
+            failureTimeout.isZero()
+                ? ""
+                : "the failures expire after " + Durations.text(failureTimeout);
+      };
     }
 
     /** The text without its subject, for all nodes on which the resource failed in this way. */
@@ -201,33 +187,6 @@ public interface ResourceProblems {
         case SINGLE_FAILURE -> "failed " + on;
       };
     }
-
-    @Override
-    public String next() {
-      if (limit == FailureLimit.FENCING) {
-        return "to avoid fencing the node again, the cluster does not start the resource on that"
-            + " node until you run hactl cleanup";
-      }
-      return switch (retry) {
-        case SCHEDULED -> "the cluster retries it there";
-        case IF_NO_OTHER_NODE ->
-            "the cluster retries the resource on that node if no other node runs the resource";
-        case NONE ->
-            failureTimeout.isZero()
-                ? ""
-                : "the failures expire after " + Durations.text(failureTimeout);
-      };
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(cleanupAfterRepair(resource, Optional.of(node)));
-    }
-
-    @Override
-    public boolean needsAction() {
-      return retry == Retry.NONE && failureTimeout.isZero();
-    }
   }
 
   /** The values of the resource option {@code multiple-active}. */
@@ -242,59 +201,39 @@ public interface ResourceProblems {
   record ResourceMultipleActive(ResourceId resource, List<NodeName> nodes, MultipleActive policy)
       implements ProblemKind {
     @Override
-    public String text() {
-      return resource + " is active on " + nodes.size() + " nodes at once: " + Phrases.list(nodes);
-    }
-
-    @Override
-    public String next() {
-      return switch (policy) {
-        case STOP_START ->
-            "the cluster stops the resource on all nodes and then starts it on one node";
-        case STOP_UNEXPECTED ->
-            "the cluster stops the resource on all nodes except the node where it is expected to"
-                + " run";
-        case STOP_ONLY -> "the cluster stops it on all nodes";
-        case BLOCK -> "";
-      };
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return policy == MultipleActive.BLOCK
-          ? List.of(
-              cleanup(resource).after("stop the resource manually on all nodes but one, then run"))
-          : List.of();
+    public Message message() {
+      return Message.of(
+              resource + " is active on " + nodes.size() + " nodes at once: " + Phrases.list(nodes))
+          .next(
+              switch (policy) {
+                case STOP_START ->
+                    "the cluster stops the resource on all nodes and then starts it on one node";
+                case STOP_UNEXPECTED ->
+                    "the cluster stops the resource on all nodes except the node where it is"
+                        + " expected to run";
+                case STOP_ONLY -> "the cluster stops it on all nodes";
+                case BLOCK -> "";
+              })
+          .fixes(
+              policy == MultipleActive.BLOCK
+                  ? List.of(
+                      cleanup(resource)
+                          .after("stop the resource manually on all nodes but one, then run"))
+                  : List.of());
     }
   }
 
   /** The resource's ticket was lost, and the loss policy is {@code freeze}. */
   record ResourceFrozen(ResourceId resource, String ticket) implements ProblemKind {
     @Override
-    public String text() {
-      return resource + " is frozen: ticket " + ticket + " was lost";
-    }
-
-    @Override
-    public String next() {
-      return "the cluster manages the resource again when the ticket is granted";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.hactl("ticket", "grant", ticket)
-              .after("make sure that no other site has the ticket, then run"));
-    }
-
-    @Override
-    public boolean needsAction() {
-      return true;
-    }
-
-    @Override
-    public String subject() {
-      return ticket;
+    public Message message() {
+      return Message.of(resource + " is frozen: ticket " + ticket + " was lost")
+          .next("the cluster manages the resource again when the ticket is granted")
+          .fixes(
+              Fix.hactl("ticket", "grant", ticket)
+                  .after("make sure that no other site has the ticket, then run"))
+          .needsAction(true)
+          .subject(ticket);
     }
   }
 }

@@ -16,8 +16,8 @@ public final class ProblemKindTest {
   public record BmcTooSlow(List<NodeName> nodes, Duration latency, Optional<String> device)
       implements ProblemKind {
     @Override
-    public String text() {
-      return "too slow";
+    public Message message() {
+      return Message.of("too slow");
     }
   }
 

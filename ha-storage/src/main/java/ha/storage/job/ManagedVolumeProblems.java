@@ -6,6 +6,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.volume.ManagedVolume;
@@ -73,69 +74,43 @@ public interface ManagedVolumeProblems {
     }
 
     @Override
-    public String text() {
-      return "%s has only %d%% free space".formatted(directory, freePercent);
-    }
-
-    @Override
-    public String next() {
-      return "if it fills up, a VM with a snapshot or a running backup cannot write";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(Fix.advice("grow its volume, or remove snapshots and other files"));
+    public Message message() {
+      return Message.of("%s has only %d%% free space".formatted(directory, freePercent))
+          .next("if it fills up, a VM with a snapshot or a running backup cannot write")
+          .fixes(Fix.advice("grow its volume, or remove snapshots and other files"));
     }
   }
 
   record VolumeIncomplete(ResourceId volume) implements ProblemKind {
     @Override
-    public String text() {
-      return "the volume "
-          + volume
-          + " is incomplete, because a job did not finish creating or removing it";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(Fix.hactl("volume", "remove", volume));
+    public Message message() {
+      return Message.of(
+              "the volume "
+                  + volume
+                  + " is incomplete, because a job did not finish creating or removing it")
+          .fixes(Fix.hactl("volume", "remove", volume));
     }
   }
 
   record VolumeSingleReplica(ResourceId volume, NodeName node) implements ProblemKind {
     @Override
-    public String text() {
-      return "the volume " + volume + " has only one replica, on " + node;
-    }
-
-    @Override
-    public String next() {
-      return "it cannot fail over, and a disk failure loses its data";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(Fix.hactl("volume", "replicate").after("when a second server is online, run"));
+    public Message message() {
+      return Message.of("the volume " + volume + " has only one replica, on " + node)
+          .next("it cannot fail over, and a disk failure loses its data")
+          .fixes(Fix.hactl("volume", "replicate").after("when a second server is online, run"));
     }
   }
 
   record VolumeOldReplica(ResourceId volume, NodeName node) implements ProblemKind {
     @Override
-    public String text() {
-      return node
-          + " has an old replica of "
-          + volume
-          + ", which was changed or removed while that node was off";
-    }
-
-    @Override
-    public String next() {
-      return "the cluster never starts this replica";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(Fix.hactl("volume", "replicate").after("when " + node + " is online, run"));
+    public Message message() {
+      return Message.of(
+              node
+                  + " has an old replica of "
+                  + volume
+                  + ", which was changed or removed while that node was off")
+          .next("the cluster never starts this replica")
+          .fixes(Fix.hactl("volume", "replicate").after("when " + node + " is online, run"));
     }
   }
 }

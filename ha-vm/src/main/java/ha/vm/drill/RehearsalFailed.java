@@ -5,7 +5,7 @@ import ha.model.definition.Definitions;
 import ha.model.job.RehearsalResult;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.Rehearsals;
-import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.util.List;
@@ -13,18 +13,10 @@ import java.util.List;
 /** The latest rehearsal that was not skipped has failed. */
 public record RehearsalFailed(String cause) implements ProblemKind {
   @Override
-  public String text() {
-    return "the rehearsal of a failover has failed: " + cause;
-  }
-
-  @Override
-  public String next() {
-    return "the cluster repeats the rehearsal until it passes";
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(Rehearsals.RUN.after("fix the cause, then run"));
+  public Message message() {
+    return Message.of("the rehearsal of a failover has failed: " + cause)
+        .next("the cluster repeats the rehearsal until it passes")
+        .fixes(Rehearsals.RUN.after("fix the cause, then run"));
   }
 
   public static List<StatusProblem> find(ClusterRecord record, Definitions definitions) {

@@ -6,6 +6,7 @@ import ha.model.definition.Definitions;
 import ha.model.job.Job;
 import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.vm.VmPlanner;
@@ -18,23 +19,19 @@ import java.util.Optional;
 public record VmNotApplied(ResourceId vm, Optional<Long> failedJob, String cause)
     implements ProblemKind {
   @Override
-  public String text() {
-    return "the configuration of the VM "
-        + vm
-        + " is not applied"
-        + failedJob.map(id -> ", because job " + id + " did not finish: " + cause).orElse(" yet");
-  }
-
-  @Override
-  public String next() {
-    return failedJob.isPresent()
-        ? "the cluster does not repeat the job"
-        : "the cluster starts a job when both nodes and the VM's volume are ready";
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(Fix.hactl("vm", "apply", vm).after("to retry now, run"));
+  public Message message() {
+    return Message.of(
+            "the configuration of the VM "
+                + vm
+                + " is not applied"
+                + failedJob
+                    .map(id -> ", because job " + id + " did not finish: " + cause)
+                    .orElse(" yet"))
+        .next(
+            failedJob.isPresent()
+                ? "the cluster does not repeat the job"
+                : "the cluster starts a job when both nodes and the VM's volume are ready")
+        .fixes(Fix.hactl("vm", "apply", vm).after("to retry now, run"));
   }
 
   /** The VMs that differ from their configuration while no job is working on them. */

@@ -13,6 +13,7 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.LedgerEntry;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.time.Instant;
@@ -37,21 +38,14 @@ public record PatchFailed(long job, List<NodeName> servers, String cause) implem
   record StoredPatchFailure(long job, String cause) {}
 
   @Override
-  public String text() {
-    return "patch job %d has failed, and did not finish %s: %s"
-        .formatted(job, Phrases.all(servers), cause);
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(
-        Fix.advice("fix the cause, and repeat hactl patch for " + Phrases.all(servers)),
-        Fix.hactl("cleanup").after("to dismiss this warning, run"));
-  }
-
-  @Override
-  public String subject() {
-    return Long.toString(job);
+  public Message message() {
+    return Message.of(
+            "patch job %d has failed, and did not finish %s: %s"
+                .formatted(job, Phrases.all(servers), cause))
+        .fixes(
+            Fix.advice("fix the cause, and repeat hactl patch for " + Phrases.all(servers)),
+            Fix.hactl("cleanup").after("to dismiss this warning, run"))
+        .subject(Long.toString(job));
   }
 
   public static List<StatusProblem> find(ClusterRecord record, Definitions definitions) {

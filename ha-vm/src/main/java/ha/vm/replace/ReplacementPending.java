@@ -10,6 +10,7 @@ import ha.model.job.JobAction;
 import ha.model.job.ReplacementDetail;
 import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.volume.ManagedVolume;
@@ -41,64 +42,56 @@ public record ReplacementPending(
   }
 
   @Override
-  public String text() {
-    return "the replacement of %s (job %d) ".formatted(node, job)
-        + switch (phase) {
-          case RETIRING -> "is migrating its VMs, and then powers it off";
-          case WAITING -> "is waiting for the new server";
-          case OLD_DISK_NEEDED -> "is waiting for the new server, but " + detail;
-          case JOINING -> "is waiting until " + server + " is a member with a vote";
-          case VOTE_PENDING -> "has not yet given the new member " + server + " its vote";
-          case COPYING -> "is copying " + detail + " to " + server;
-          case BLOCKED -> "cannot copy " + detail;
-        };
-  }
-
-  @Override
-  public String next() {
-    return switch (phase) {
-      case RETIRING -> "the job then waits for the new server";
-      case WAITING, JOINING, VOTE_PENDING ->
-          "the cluster then copies the volumes to the new server";
-      case OLD_DISK_NEEDED -> "";
-      case COPYING -> "each volume can fail over again when it is in sync";
-      case BLOCKED -> "the cluster retries automatically";
-    };
-  }
-
-  @Override
-  public boolean needsAction() {
-    return phase != ReplacementPhase.RETIRING && phase != ReplacementPhase.COPYING;
-  }
-
-  @Override
-  public List<Fix> fixes() {
+  public Message message() {
     Fix repeat = Fix.hactl("init", "--replace", node);
     Fix cancel = Fix.hactl("jobs", "cancel", job).after("to end the replacement, run");
-    return switch (phase) {
-      case RETIRING, COPYING -> List.of();
-      case WAITING -> List.of(repeat.after("to get a join code, run"), cancel);
-      case OLD_DISK_NEEDED ->
-          List.of(Fix.hactl("drbd", "status").after("keep the data disk of " + node + ", and run"));
-      case JOINING ->
-          List.of(
-              Fix.run("systemctl", "enable", "--now", "had").after("on " + server + ", run"),
-              repeat.after("to repeat the join, run"));
-      case VOTE_PENDING ->
-          List.of(
-              Fix.hactl("config", "edit")
-                  .after(
-                      "if this lasts longer than 2 minutes, remove 'votes: 0' from "
-                          + server
-                          + " with"));
-      case BLOCKED ->
-          List.of(repeat.after("fix the cause; to retry now, or with another --disk, run"), cancel);
-    };
-  }
-
-  @Override
-  public String subject() {
-    return Long.toString(job);
+    return Message.of(
+            "the replacement of %s (job %d) ".formatted(node, job)
+                + switch (phase) {
+                  case RETIRING -> "is migrating its VMs, and then powers it off";
+                  case WAITING -> "is waiting for the new server";
+                  case OLD_DISK_NEEDED -> "is waiting for the new server, but " + detail;
+                  case JOINING -> "is waiting until " + server + " is a member with a vote";
+                  case VOTE_PENDING -> "has not yet given the new member " + server + " its vote";
+                  case COPYING -> "is copying " + detail + " to " + server;
+                  case BLOCKED -> "cannot copy " + detail;
+                })
+        .next(
+            switch (phase) {
+              case RETIRING -> "the job then waits for the new server";
+              case WAITING, JOINING, VOTE_PENDING ->
+                  "the cluster then copies the volumes to the new server";
+              case OLD_DISK_NEEDED -> "";
+              case COPYING -> "each volume can fail over again when it is in sync";
+              case BLOCKED -> "the cluster retries automatically";
+            })
+        .fixes(
+            switch (phase) {
+              case RETIRING, COPYING -> List.of();
+              case WAITING -> List.of(repeat.after("to get a join code, run"), cancel);
+              case OLD_DISK_NEEDED ->
+                  List.of(
+                      Fix.hactl("drbd", "status")
+                          .after("keep the data disk of " + node + ", and run"));
+              case JOINING ->
+                  List.of(
+                      Fix.run("systemctl", "enable", "--now", "had")
+                          .after("on " + server + ", run"),
+                      repeat.after("to repeat the join, run"));
+              case VOTE_PENDING ->
+                  List.of(
+                      Fix.hactl("config", "edit")
+                          .after(
+                              "if this lasts longer than 2 minutes, remove 'votes: 0' from "
+                                  + server
+                                  + " with"));
+              case BLOCKED ->
+                  List.of(
+                      repeat.after("fix the cause; to retry now, or with another --disk, run"),
+                      cancel);
+            })
+        .needsAction(phase != ReplacementPhase.RETIRING && phase != ReplacementPhase.COPYING)
+        .subject(Long.toString(job));
   }
 
   public static List<StatusProblem> find(

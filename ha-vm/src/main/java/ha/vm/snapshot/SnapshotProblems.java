@@ -7,6 +7,7 @@ import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem.Severity;
 import ha.model.vm.VmRecord;
@@ -61,19 +62,17 @@ public interface SnapshotProblems {
 
   record VolumeHalfWritten(ResourceId resource, String job) implements ProblemKind {
     @Override
-    public String text() {
-      return "the disks of " + resource + " are half written, because '" + job + "' did not finish";
-    }
-
-    @Override
-    public String next() {
-      return "the cluster does not start anything that uses them";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.advice("repeat that command, or roll back to another snapshot, or restore a backup"));
+    public Message message() {
+      return Message.of(
+              "the disks of "
+                  + resource
+                  + " are half written, because '"
+                  + job
+                  + "' did not finish")
+          .next("the cluster does not start anything that uses them")
+          .fixes(
+              Fix.advice(
+                  "repeat that command, or roll back to another snapshot, or restore a backup"));
     }
   }
 
@@ -84,20 +83,12 @@ public interface SnapshotProblems {
     }
 
     @Override
-    public String text() {
-      return ReplacedFiles.describe(List.of(path));
-    }
-
-    @Override
-    public String next() {
-      return "a restart or a failover of " + vm + " would lose its writes since then";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.hactl("explain", "--code", "disk-file-replaced")
-              .after("do not stop the VM; to save its data, see"));
+    public Message message() {
+      return Message.of(ReplacedFiles.describe(List.of(path)))
+          .next("a restart or a failover of " + vm + " would lose its writes since then")
+          .fixes(
+              Fix.hactl("explain", "--code", "disk-file-replaced")
+                  .after("do not stop the VM; to save its data, see"));
     }
   }
 
@@ -105,54 +96,33 @@ public interface SnapshotProblems {
   record SnapshotLost(ResourceId vm, String snapshot, List<NodeName> holders)
       implements ProblemKind {
     @Override
-    public String text() {
-      return "the snapshot '%s' of %s %s"
-          .formatted(
-              snapshot,
-              vm,
-              holders.isEmpty()
-                  ? "is no longer valid"
-                  : "is valid only on " + Phrases.all(holders));
-    }
-
-    @Override
-    public String next() {
-      return "the VM and its disks are not affected";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.advice("for a VM on its own volume, check the free space with vgs on both nodes"),
-          Fix.hactl("vm", "snapshot", "remove", vm, snapshot).after("if you do not need it, run"));
-    }
-
-    @Override
-    public String subject() {
-      return snapshot;
+    public Message message() {
+      return Message.of(
+              "the snapshot '%s' of %s %s"
+                  .formatted(
+                      snapshot,
+                      vm,
+                      holders.isEmpty()
+                          ? "is no longer valid"
+                          : "is valid only on " + Phrases.all(holders)))
+          .next("the VM and its disks are not affected")
+          .fixes(
+              Fix.advice("for a VM on its own volume, check the free space with vgs on both nodes"),
+              Fix.hactl("vm", "snapshot", "remove", vm, snapshot)
+                  .after("if you do not need it, run"))
+          .subject(snapshot);
     }
   }
 
   record SnapshotOld(ResourceId vm, String snapshot) implements ProblemKind {
     @Override
-    public String text() {
-      return "the snapshot '%s' of %s is older than %d days"
-          .formatted(snapshot, vm, VolumeSnapshot.MAX_AGE.toDays());
-    }
-
-    @Override
-    public String next() {
-      return "it slows down the VM's writes, and keeps growing";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(Fix.hactl("vm", "snapshot", "remove", vm, snapshot));
-    }
-
-    @Override
-    public String subject() {
-      return snapshot;
+    public Message message() {
+      return Message.of(
+              "the snapshot '%s' of %s is older than %d days"
+                  .formatted(snapshot, vm, VolumeSnapshot.MAX_AGE.toDays()))
+          .next("it slows down the VM's writes, and keeps growing")
+          .fixes(Fix.hactl("vm", "snapshot", "remove", vm, snapshot))
+          .subject(snapshot);
     }
   }
 }

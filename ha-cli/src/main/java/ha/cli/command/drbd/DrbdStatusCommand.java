@@ -191,7 +191,7 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
 
   private static void problem(Page page, ProblemKind kind) {
     page.add(Line.of(Tone.BAD, "  ✖ "), kind.text());
-    page.add(Line.of("    do: "), Line.of(Tone.COMMAND, Fix.text(kind.fixes())));
+    page.add(Line.of("    do: "), Line.of(Tone.COMMAND, Fix.text(kind.message().fixes())));
   }
 
   private static List<OverrideFact> behind(String resource, ClusterStatus status) {

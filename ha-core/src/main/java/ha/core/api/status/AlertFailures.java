@@ -9,6 +9,7 @@ import ha.model.definition.AlertDefinition;
 import ha.model.json.Json;
 import ha.model.ledger.LastingAttributes;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.time.Duration;
@@ -34,24 +35,13 @@ public final class AlertFailures {
   public record AlertRecipientFailing(String recipient, List<NodeName> nodes, String cause)
       implements ProblemKind {
     @Override
-    public String text() {
-      return "alerts to %s cannot be delivered: %s (delivery was attempted from %s)"
-          .formatted(recipient, cause, Phrases.list(nodes));
-    }
-
-    @Override
-    public String next() {
-      return "delivery of the pending alerts is retried";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(Fix.hactl("alerts", "test", recipient).after("fix the cause, then run"));
-    }
-
-    @Override
-    public String subject() {
-      return recipient;
+    public Message message() {
+      return Message.of(
+              "alerts to %s cannot be delivered: %s (delivery was attempted from %s)"
+                  .formatted(recipient, cause, Phrases.list(nodes)))
+          .next("delivery of the pending alerts is retried")
+          .fixes(Fix.hactl("alerts", "test", recipient).after("fix the cause, then run"))
+          .subject(recipient);
     }
   }
 

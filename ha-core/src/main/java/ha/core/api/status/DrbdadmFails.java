@@ -5,6 +5,7 @@ import ha.core.api.view.ApiView;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.volume.DrbdToolFault;
@@ -29,16 +30,13 @@ public record DrbdadmFails(NodeName node, List<String> resources, String cause)
   }
 
   @Override
-  public String text() {
-    return "%s cannot promote or resynchronize %s: %s"
-        .formatted(node, Phrases.few(resources, 3, ", "), cause);
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(
-        Fix.advice(
-            "on %s, correct the files in /etc/drbd.d, and check that 'uname -n' prints the name after 'on' in those files"
-                .formatted(node)));
+  public Message message() {
+    return Message.of(
+            "%s cannot promote or resynchronize %s: %s"
+                .formatted(node, Phrases.few(resources, 3, ", "), cause))
+        .fixes(
+            Fix.advice(
+                "on %s, correct the files in /etc/drbd.d, and check that 'uname -n' prints the name after 'on' in those files"
+                    .formatted(node)));
   }
 }

@@ -5,6 +5,7 @@ import ha.core.api.view.ApiView;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.vm.HostReport;
@@ -36,12 +37,8 @@ public record DuplicateHostUuid(List<NodeName> nodes, String uuid) implements Pr
   }
 
   @Override
-  public String text() {
-    return Phrases.all(nodes) + ": " + HostReport.SAME_UUID;
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(Fix.advice(HostReport.UUID_FIX));
+  public Message message() {
+    return Message.of(Phrases.all(nodes) + ": " + HostReport.SAME_UUID)
+        .fixes(Fix.advice(HostReport.UUID_FIX));
   }
 }

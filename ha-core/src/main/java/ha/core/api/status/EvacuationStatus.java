@@ -6,6 +6,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.json.Json;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.util.ArrayList;
@@ -75,23 +76,19 @@ public record EvacuationStatus(
   /** The evacuation of a node is waiting or in progress. */
   public record EvacuationPending(NodeName node, String next) implements ProblemKind {
     @Override
-    public String text() {
-      return node + " has a hardware fault and still runs VMs";
+    public Message message() {
+      return Message.of(node + " has a hardware fault and still runs VMs").next(next);
     }
   }
 
   /** No other node is clearly healthier. */
   public record EvacuationNoTarget(NodeName node, String reason) implements ProblemKind {
     @Override
-    public String text() {
-      return "the VMs stay on " + node + " despite its hardware fault: " + reason;
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.hactl("status", "-o", "wide")
-              .after("repair the hardware; to compare the nodes, run"));
+    public Message message() {
+      return Message.of("the VMs stay on " + node + " despite its hardware fault: " + reason)
+          .fixes(
+              Fix.hactl("status", "-o", "wide")
+                  .after("repair the hardware; to compare the nodes, run"));
     }
   }
 
@@ -103,15 +100,11 @@ public record EvacuationStatus(
     }
 
     @Override
-    public String text() {
-      return vm + " is not evacuated from " + node + ": " + reason;
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.hactl("migrate", vm)
-              .after("remove the cause, or move the VM manually, which may restart it"));
+    public Message message() {
+      return Message.of(vm + " is not evacuated from " + node + ": " + reason)
+          .fixes(
+              Fix.hactl("migrate", vm)
+                  .after("remove the cause, or move the VM manually, which may restart it"));
     }
   }
 
@@ -119,16 +112,13 @@ public record EvacuationStatus(
   public record EvacuationHold(ResourceId vm, NodeName node, String request)
       implements ProblemKind {
     @Override
-    public String text() {
-      return vm
-          + " stays on "
-          + node
-          + " after an evacuation, although the configuration prefers another node";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(Fix.hactl("cancel", request).after("to let the VM move back, run"));
+    public Message message() {
+      return Message.of(
+              vm
+                  + " stays on "
+                  + node
+                  + " after an evacuation, although the configuration prefers another node")
+          .fixes(Fix.hactl("cancel", request).after("to let the VM move back, run"));
     }
   }
 }

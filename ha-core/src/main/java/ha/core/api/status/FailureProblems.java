@@ -4,7 +4,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Score;
-import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.PlacementProblems.Exclusion;
 import ha.model.plan.ResourceProblems;
@@ -63,19 +63,11 @@ public interface FailureProblems {
           .collect(Collectors.joining("; it "));
     }
 
-    @Override
-    default String next() {
-      return nodes().getFirst().banned().next();
-    }
-
-    @Override
-    default List<Fix> fixes() {
-      return List.of(ResourceProblems.cleanupAfterRepair(resource(), node()));
-    }
-
-    @Override
-    default boolean needsAction() {
-      return nodes().stream().allMatch(ban -> ban.banned().needsAction());
+    default Message banned(String text) {
+      return Message.of(text)
+          .next(nodes().getFirst().banned().message().next())
+          .fixes(ResourceProblems.cleanupAfterRepair(resource(), node()))
+          .needsAction(nodes().stream().allMatch(ban -> ban.banned().message().needsAction()));
     }
 
     @Override
@@ -93,8 +85,8 @@ public interface FailureProblems {
   /** The resource is banned from some nodes, and another node can run it. */
   record ResourceFailed(ResourceId resource, List<Ban> nodes) implements Bans {
     @Override
-    public String text() {
-      return resource + " " + failures();
+    public Message message() {
+      return banned(resource + " " + failures());
     }
   }
 
@@ -106,15 +98,10 @@ public interface FailureProblems {
   record ResourceDownAfterFailures(ResourceId resource, List<Ban> nodes, List<Exclusion> exclusions)
       implements Bans {
     @Override
-    public String text() {
+    public Message message() {
+      // The cluster may retry, but every node that could run the resource has already failed.
       String others = exclusions.isEmpty() ? "" : "; " + Exclusion.text(exclusions);
-      return resource + " is not running: it " + failures() + others;
-    }
-
-    /** The cluster may retry, but every node that could run the resource has already failed. */
-    @Override
-    public boolean needsAction() {
-      return true;
+      return banned(resource + " is not running: it " + failures() + others).needsAction(true);
     }
   }
 
@@ -122,20 +109,13 @@ public interface FailureProblems {
   record ResourceKeepsFailing(ResourceId resource, NodeName node, Score failures, String reason)
       implements ProblemKind {
     @Override
-    public String text() {
+    public Message message() {
       String times = Phrases.times(failures.value());
-      return resource + " keeps failing on " + node + " (" + times + "): " + reason;
-    }
-
-    @Override
-    public String next() {
-      return "the cluster restarts the resource on the same node; with a lower"
-          + " 'migration-threshold', the cluster would move it to another node";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(ResourceProblems.cleanupAfterRepair(resource, Optional.empty()));
+      return Message.of(resource + " keeps failing on " + node + " (" + times + "): " + reason)
+          .next(
+              "the cluster restarts the resource on the same node; with a lower"
+                  + " 'migration-threshold', the cluster would move it to another node")
+          .fixes(ResourceProblems.cleanupAfterRepair(resource, Optional.empty()));
     }
   }
 }

@@ -187,6 +187,6 @@ public record FenceView(ApiView situation, Definitions definitions) {
     }
     return StatusProblem.of(Severity.WARNING, node, kind)
         .withTimes(since, Optional.of(check.at().plus(FenceCheckResult.AGAIN_AFTER_FAILURE)))
-        .withFixes(check.isBadPassword() ? List.of(passwordFix(check)) : kind.fixes());
+        .withFixes(check.isBadPassword() ? List.of(passwordFix(check)) : kind.message().fixes());
   }
 }

@@ -6,6 +6,7 @@ import ha.model.Phrases;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.GuestNetworks;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.vm.NetworkEvidence;
@@ -31,21 +32,14 @@ public record GuestNetworkFailed(String network, List<NodeName> nodes) implement
   }
 
   @Override
-  public String text() {
-    return "test packets on %s no longer pass between %s, so VMs may be unreachable now or after a move"
-        .formatted(network, Phrases.all(nodes));
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(
-        Fix.advice(
-            "check whether a firewall on these nodes drops bridged packets, as Docker's does"),
-        Fix.advice("check the cables, and the VLANs of the switch ports"));
-  }
-
-  @Override
-  public String subject() {
-    return network;
+  public Message message() {
+    return Message.of(
+            "test packets on %s no longer pass between %s, so VMs may be unreachable now or after a move"
+                .formatted(network, Phrases.all(nodes)))
+        .fixes(
+            Fix.advice(
+                "check whether a firewall on these nodes drops bridged packets, as Docker's does"),
+            Fix.advice("check the cables, and the VLANs of the switch ports"))
+        .subject(network);
   }
 }

@@ -6,6 +6,7 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.GuestNetworks;
 import ha.model.ledger.NetworkProbeReport;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.util.ArrayList;
@@ -39,18 +40,11 @@ public record GuestNetworkMtuDiffers(NodeName node, String network, int mtu, int
   }
 
   @Override
-  public String text() {
-    return "%s on %s has the MTU %d instead of %d, so VMs can lose large packets there"
-        .formatted(network, node, mtu, needed);
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(Fix.advice("give " + network + " and its ports the same MTU on all servers"));
-  }
-
-  @Override
-  public String subject() {
-    return network;
+  public Message message() {
+    return Message.of(
+            "%s on %s has the MTU %d instead of %d, so VMs can lose large packets there"
+                .formatted(network, node, mtu, needed))
+        .fixes(Fix.advice("give " + network + " and its ports the same MTU on all servers"))
+        .subject(network);
   }
 }

@@ -14,6 +14,7 @@ import ha.model.ledger.FrozenGuest;
 import ha.model.ledger.HistoryEvent;
 import ha.model.ledger.LedgerEntry;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem.Severity;
 import java.time.Duration;
@@ -35,55 +36,38 @@ public final class GuestProblems {
       ResourceId resource, NodeName node, String uuid, String disk, String overlay, boolean running)
       implements ProblemKind {
     @Override
-    public String text() {
-      return resource
-          + (running ? " cannot restart or fail over: " : " cannot start: ")
-          + new DiskOverlay(node, uuid, disk, overlay).text();
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          running
-              ? Fix.run("virsh", "blockcommit", uuid, overlay, "--active", "--pivot")
-                  .after("when no backup is running, merge the overlay on " + node)
-              : Fix.hactl("start", resource, "--discard-overlay")
-                  .after(
-                      "merge the overlay on "
-                          + node
-                          + " with qemu-img commit, or accept the loss of these writes, then run"));
-    }
-
-    @Override
-    public String subject() {
-      return disk;
+    public Message message() {
+      return Message.of(
+              resource
+                  + (running ? " cannot restart or fail over: " : " cannot start: ")
+                  + new DiskOverlay(node, uuid, disk, overlay).text())
+          .fixes(
+              running
+                  ? Fix.run("virsh", "blockcommit", uuid, overlay, "--active", "--pivot")
+                      .after("when no backup is running, merge the overlay on " + node)
+                  : Fix.hactl("start", resource, "--discard-overlay")
+                      .after(
+                          "merge the overlay on "
+                              + node
+                              + " with qemu-img commit, or accept the loss of these writes, then"
+                              + " run"))
+          .subject(disk);
     }
   }
 
   /** See {@link FrozenGuest}. */
   public record GuestNotThawed(ResourceId vm) implements ProblemKind {
     @Override
-    public String text() {
-      return vm
-          + " may be unable to write: its file systems were frozen for a snapshot or a backup, and"
-          + " its guest agent has not confirmed the thaw";
-    }
-
-    @Override
-    public String next() {
-      return "the cluster retries the thaw, and does not restart the VM";
-    }
-
-    @Override
-    public boolean needsAction() {
-      return true;
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.hactl("restart", vm).after("if the guest hangs, run"),
-          Fix.hactl("vm", "set", vm, "freeze=false").after("to prevent further freezes, run"));
+    public Message message() {
+      return Message.of(
+              vm
+                  + " may be unable to write: its file systems were frozen for a snapshot or a"
+                  + " backup, and its guest agent has not confirmed the thaw")
+          .next("the cluster retries the thaw, and does not restart the VM")
+          .fixes(
+              Fix.hactl("restart", vm).after("if the guest hangs, run"),
+              Fix.hactl("vm", "set", vm, "freeze=false").after("to prevent further freezes, run"))
+          .needsAction(true);
     }
   }
 

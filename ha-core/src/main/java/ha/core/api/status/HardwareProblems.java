@@ -5,8 +5,8 @@ import ha.model.NodeName;
 import ha.model.hardware.SensorReading.Component;
 import ha.model.key.Spelling;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
-import java.util.List;
 
 /** Problems that hardware sensors report. */
 public interface HardwareProblems {
@@ -30,16 +30,12 @@ public interface HardwareProblems {
               detail().isEmpty() ? "" : ": " + detail());
     }
 
-    @Override
-    default String subject() {
-      return Spelling.of(component()) + "/" + sensor();
-    }
-
-    @Override
-    default List<Fix> fixes() {
-      return List.of(
-          Fix.hactl("status", "--node", node())
-              .after("check the server; to see all readings, run"));
+    default Message ofSensor(String text) {
+      return Message.of(text)
+          .fixes(
+              Fix.hactl("status", "--node", node())
+                  .after("check the server; to see all readings, run"))
+          .subject(Spelling.of(component()) + "/" + sensor());
     }
   }
 
@@ -47,8 +43,8 @@ public interface HardwareProblems {
   record HardwareCritical(NodeName node, Component component, String sensor, String detail)
       implements OfComponent {
     @Override
-    public String text() {
-      return describe("is critical");
+    public Message message() {
+      return ofSensor(describe("is critical"));
     }
   }
 
@@ -56,8 +52,8 @@ public interface HardwareProblems {
   record HardwareWarning(NodeName node, Component component, String sensor, String detail)
       implements OfComponent {
     @Override
-    public String text() {
-      return describe("reports a warning");
+    public Message message() {
+      return ofSensor(describe("reports a warning"));
     }
   }
 
@@ -69,15 +65,11 @@ public interface HardwareProblems {
     }
 
     @Override
-    public String text() {
-      return describe("is missing");
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.hactl("hardware", "accept", node)
-              .after("check the server; if you removed or replaced the part, run"));
+    public Message message() {
+      return ofSensor(describe("is missing"))
+          .fixes(
+              Fix.hactl("hardware", "accept", node)
+                  .after("check the server; if you removed or replaced the part, run"));
     }
   }
 
@@ -85,26 +77,14 @@ public interface HardwareProblems {
   record HardwareUnreadable(NodeName node, NodeHardware.Source source, String detail)
       implements ProblemKind {
     @Override
-    public String text() {
-      return "the " + source.text() + " readings of " + node + " are unknown: " + detail;
-    }
-
-    @Override
-    public String next() {
-      return "the read is retried";
-    }
-
-    @Override
-    public String subject() {
-      return Spelling.of(source);
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          source == NodeHardware.Source.BMC
-              ? Fix.hactl("fence", "test", node)
-              : Fix.run("journalctl", "-k").after("check the kernel log on " + node));
+    public Message message() {
+      return Message.of("the " + source.text() + " readings of " + node + " are unknown: " + detail)
+          .next("the read is retried")
+          .fixes(
+              source == NodeHardware.Source.BMC
+                  ? Fix.hactl("fence", "test", node)
+                  : Fix.run("journalctl", "-k").after("check the kernel log on " + node))
+          .subject(Spelling.of(source));
     }
   }
 }

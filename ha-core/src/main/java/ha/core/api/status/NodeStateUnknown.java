@@ -10,6 +10,7 @@ import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.NodeFact;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.FencingProblems;
 import ha.model.plan.Problem.Severity;
@@ -59,30 +60,23 @@ public record NodeStateUnknown(NodeName node, List<ResourceId> waiting, boolean 
   }
 
   @Override
-  public String text() {
-    return "the daemon on "
-        + node
-        + (disconnected
-            ? " is stopped and its replicas are disconnected, so the node may be powered off"
-            : " is stopped, so it is unknown whether the node still runs")
-        + (waiting.isEmpty() ? "" : "; " + Phrases.few(waiting, 5, ", ") + " cannot fail over");
-  }
-
-  @Override
-  public String next() {
-    return "its resources are not recovered until the daemon returns or the node is confirmed off";
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(
-        Fix.advice("boot " + node + ", or start the daemon on it, and end the maintenance"),
-        FencingProblems.confirm(node).after("if " + node + " is powered off, run"),
-        Fix.hactl("fence", "now", node).after("to have the cluster fence it, run"));
-  }
-
-  @Override
-  public boolean needsAction() {
-    return true;
+  public Message message() {
+    return Message.of(
+            "the daemon on "
+                + node
+                + (disconnected
+                    ? " is stopped and its replicas are disconnected, so the node may be powered"
+                          + " off"
+                    : " is stopped, so it is unknown whether the node still runs")
+                + (waiting.isEmpty()
+                    ? ""
+                    : "; " + Phrases.few(waiting, 5, ", ") + " cannot fail over"))
+        .next(
+            "its resources are not recovered until the daemon returns or the node is confirmed off")
+        .fixes(
+            Fix.advice("boot " + node + ", or start the daemon on it, and end the maintenance"),
+            FencingProblems.confirm(node).after("if " + node + " is powered off, run"),
+            Fix.hactl("fence", "now", node).after("to have the cluster fence it, run"))
+        .needsAction(true);
   }
 }

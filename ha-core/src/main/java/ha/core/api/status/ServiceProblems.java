@@ -3,8 +3,8 @@ package ha.core.api.status;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
-import java.util.List;
 import java.util.Optional;
 
 /** Problems of resources that the plan does not report. */
@@ -13,18 +13,11 @@ public interface ServiceProblems {
   record ActionDeferred(String operation, ResourceId resource, NodeName node, String cause)
       implements ProblemKind {
     @Override
-    public String text() {
-      return "%s of %s on %s is deferred: %s".formatted(operation, resource, node, cause);
-    }
-
-    @Override
-    public String next() {
-      return "the operation starts when this reason no longer applies";
-    }
-
-    @Override
-    public String subject() {
-      return operation;
+    public Message message() {
+      return Message.of(
+              "%s of %s on %s is deferred: %s".formatted(operation, resource, node, cause))
+          .next("the operation starts when this reason no longer applies")
+          .subject(operation);
     }
   }
 
@@ -32,69 +25,38 @@ public interface ServiceProblems {
   record ResourceDegraded(ResourceId resource, NodeName node, String agent, String cause)
       implements ProblemKind {
     @Override
-    public String text() {
-      return "%s is degraded on %s: %s".formatted(resource, node, cause);
-    }
-
-    @Override
-    public String next() {
-      return "it keeps running";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          agent.equals("drbd")
-              ? Fix.hactl("drbd", "status")
-              : Fix.advice("fix the cause that the agent reports"));
-    }
-
-    @Override
-    public boolean needsAction() {
-      return true;
+    public Message message() {
+      return Message.of("%s is degraded on %s: %s".formatted(resource, node, cause))
+          .next("it keeps running")
+          .fixes(
+              agent.equals("drbd")
+                  ? Fix.hactl("drbd", "status")
+                  : Fix.advice("fix the cause that the agent reports"))
+          .needsAction(true);
     }
   }
 
   /** A location rule keeps a resource stopped because of the state of a UPS. */
   record WaitingForPower(ResourceId resource) implements ProblemKind {
     @Override
-    public String text() {
-      return resource + " is stopped by a UPS rule";
-    }
-
-    @Override
-    public String next() {
-      return "it starts when the UPS is on mains power and has recharged";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(Fix.hactl("explain", resource));
+    public Message message() {
+      return Message.of(resource + " is stopped by a UPS rule")
+          .next("it starts when the UPS is on mains power and has recharged")
+          .fixes(Fix.hactl("explain", resource));
     }
   }
 
   /** A promotable clone runs without a promoted instance. */
   record ResourceNotPromoted(ResourceId resource, Optional<String> cause) implements ProblemKind {
     @Override
-    public String text() {
-      return resource
-          + " is running but not promoted on any node"
-          + cause.map(why -> ": " + why).orElse("");
-    }
-
-    @Override
-    public String next() {
-      return "it is promoted as soon as one of its instances is eligible";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(Fix.hactl("explain", resource));
-    }
-
-    @Override
-    public boolean needsAction() {
-      return true;
+    public Message message() {
+      return Message.of(
+              resource
+                  + " is running but not promoted on any node"
+                  + cause.map(why -> ": " + why).orElse(""))
+          .next("it is promoted as soon as one of its instances is eligible")
+          .fixes(Fix.hactl("explain", resource))
+          .needsAction(true);
     }
   }
 
@@ -102,27 +64,16 @@ public interface ServiceProblems {
   record FailoverNodeUnsuitable(ResourceId resource, NodeName node, String cause)
       implements ProblemKind {
     @Override
-    public String text() {
-      return resource + " cannot run on " + node + ": " + cause;
-    }
-
-    @Override
-    public String next() {
-      return "the cluster prefers other nodes for this resource; "
-          + node
-          + " checks again every 30 s";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.advice("fix this on " + node),
-          Fix.advice("add 'avoids: {%s: never}' to the resource".formatted(node)));
-    }
-
-    @Override
-    public boolean needsAction() {
-      return true;
+    public Message message() {
+      return Message.of(resource + " cannot run on " + node + ": " + cause)
+          .next(
+              "the cluster prefers other nodes for this resource; "
+                  + node
+                  + " checks again every 30 s")
+          .fixes(
+              Fix.advice("fix this on " + node),
+              Fix.advice("add 'avoids: {%s: never}' to the resource".formatted(node)))
+          .needsAction(true);
     }
   }
 }

@@ -3,6 +3,7 @@ package ha.core.api.status;
 import ha.api.StatusProblem;
 import ha.model.ledger.ApiToken;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem.Severity;
 import java.time.Duration;
@@ -28,14 +29,10 @@ public record TokenExpiring(String token, Instant expires) implements ProblemKin
   }
 
   @Override
-  public String text() {
-    return "the token " + token + " expires at " + expires;
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(
-        Fix.hactl("token", "revoke", token)
-            .after("create its successor with 'hactl token create', and then run"));
+  public Message message() {
+    return Message.of("the token " + token + " expires at " + expires)
+        .fixes(
+            Fix.hactl("token", "revoke", token)
+                .after("create its successor with 'hactl token create', and then run"));
   }
 }

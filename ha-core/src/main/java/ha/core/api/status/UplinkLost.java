@@ -5,6 +5,7 @@ import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterUplinks;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.vm.UplinkState;
@@ -37,18 +38,11 @@ public record UplinkLost(NodeName node, String network) implements ProblemKind {
   }
 
   @Override
-  public String text() {
-    return network + " on " + node + " has lost its uplink, so VMs cannot use that network there";
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(
-        repair(node), Fix.advice("check that the port of " + network + " has not been renamed"));
-  }
-
-  @Override
-  public String subject() {
-    return network;
+  public Message message() {
+    return Message.of(
+            network + " on " + node + " has lost its uplink, so VMs cannot use that network there")
+        .fixes(
+            repair(node), Fix.advice("check that the port of " + network + " has not been renamed"))
+        .subject(network);
   }
 }

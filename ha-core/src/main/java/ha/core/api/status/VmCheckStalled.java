@@ -4,6 +4,7 @@ import ha.api.StatusProblem;
 import ha.core.api.view.ApiView;
 import ha.model.NodeName;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.vm.HostReport;
@@ -26,16 +27,13 @@ public record VmCheckStalled(NodeName node) implements ProblemKind {
   }
 
   @Override
-  public String text() {
-    return "VMs may be unable to start on %s: the checks of its hypervisor get no result"
-        .formatted(node);
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(
-        Fix.advice(
-            "on %s, check that 'virsh list' or 'xl list' answers, and that /run is not full"
-                .formatted(node)));
+  public Message message() {
+    return Message.of(
+            "VMs may be unable to start on %s: the checks of its hypervisor get no result"
+                .formatted(node))
+        .fixes(
+            Fix.advice(
+                "on %s, check that 'virsh list' or 'xl list' answers, and that /run is not full"
+                    .formatted(node)));
   }
 }

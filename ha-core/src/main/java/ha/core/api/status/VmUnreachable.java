@@ -3,7 +3,7 @@ package ha.core.api.status;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
-import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import java.util.List;
 import java.util.Optional;
@@ -17,19 +17,12 @@ public record VmUnreachable(
     ResourceId vm, NodeName node, List<String> networks, Optional<String> obstacle)
     implements ProblemKind {
   @Override
-  public String text() {
-    return "%s is unreachable through %s, because %s has lost the uplink"
-            .formatted(vm, Phrases.list(networks), node)
-        + obstacle.map(why -> "; it is not migrated: " + why).orElse("");
-  }
-
-  @Override
-  public String next() {
-    return obstacle.isPresent() ? "" : "the cluster migrates it live to a connected node";
-  }
-
-  @Override
-  public List<Fix> fixes() {
-    return List.of(UplinkLost.repair(node));
+  public Message message() {
+    return Message.of(
+            "%s is unreachable through %s, because %s has lost the uplink"
+                    .formatted(vm, Phrases.list(networks), node)
+                + obstacle.map(why -> "; it is not migrated: " + why).orElse(""))
+        .next(obstacle.isPresent() ? "" : "the cluster migrates it live to a connected node")
+        .fixes(UplinkLost.repair(node));
   }
 }

@@ -105,7 +105,7 @@ final class VolumeProblems {
     if (vm != null) {
       MigrationMaintenance.of(view, volume, vm).ifPresent(modes -> fixes.addAll(modes.fixes()));
     }
-    fixes.addAll(kind.fixes());
+    fixes.addAll(kind.message().fixes());
     return error(volume, Optional.of(side.node()), kind).withFixes(fixes);
   }
 }

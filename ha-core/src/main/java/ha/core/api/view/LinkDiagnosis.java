@@ -67,7 +67,7 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
 
   /** The suggested fixes for {@link #obstacle}. */
   public List<Fix> fixes(NodeName node) {
-    return obstacle(node).map(ProblemKind::fixes).orElse(List.of());
+    return obstacle(node).map(kind -> kind.message().fixes()).orElse(List.of());
   }
 
   private Optional<OtherKey> otherKey(NodeName node) {
@@ -111,7 +111,7 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
         all.forEach(link ->
             ownKeyRejected(node)
                 .or(() -> fault(node, link))
-                .map(problem -> problem.text() + "; " + Fix.text(problem.fixes()))
+                .map(problem -> problem.text() + "; " + Fix.text(problem.message().fixes()))
                 .ifPresent(text -> troubles.put(down(node, link).linkName(), text))));
     return troubles;
   }
@@ -155,7 +155,8 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
     return remedy
         .ifDown()
         .flatMap(this::obstacle)
-        .map(problem -> Remedy.act(Fix.text(problem.fixes()) + " (" + problem.text() + ")"))
+        .map(problem ->
+            Remedy.act(Fix.text(problem.message().fixes()) + " (" + problem.text() + ")"))
         .orElse(remedy);
   }
 

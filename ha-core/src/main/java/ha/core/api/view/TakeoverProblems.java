@@ -4,6 +4,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import java.util.List;
 
@@ -19,38 +20,24 @@ public interface TakeoverProblems {
   record ContinuingAlone(NodeName peer, List<ResourceId> volumes, String cause)
       implements ProblemKind {
     @Override
-    public String text() {
-      return "this node writes to %s without %s, so new data has only one copy; %s"
-          .formatted(Phrases.list(volumes), peer, cause);
-    }
-
-    @Override
-    public String next() {
-      return "the VMs on these volumes are kept running, but nothing else is started until %s rejoins or is confirmed off"
-          .formatted(peer);
-    }
-
-    @Override
-    public boolean needsAction() {
-      return true;
+    public Message message() {
+      return Message.of(
+              "this node writes to %s without %s, so new data has only one copy; %s"
+                  .formatted(Phrases.list(volumes), peer, cause))
+          .next(
+              "the VMs on these volumes are kept running, but nothing else is started until %s rejoins or is confirmed off"
+                  .formatted(peer))
+          .needsAction(true);
     }
   }
 
   /** The peer was not confirmed off in time, and may have newer data. */
   record TakeoverExpired(NodeName peer, String loss) implements ProblemKind {
     @Override
-    public String text() {
-      return peer + " was not confirmed off within the takeover window: " + loss;
-    }
-
-    @Override
-    public String next() {
-      return "this node no longer fences " + peer + ", and waits for it to rejoin";
-    }
-
-    @Override
-    public boolean needsAction() {
-      return true;
+    public Message message() {
+      return Message.of(peer + " was not confirmed off within the takeover window: " + loss)
+          .next("this node no longer fences " + peer + ", and waits for it to rejoin")
+          .needsAction(true);
     }
   }
 }

@@ -6,6 +6,7 @@ import ha.api.StatusProblem;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.ownership.VolumeConflict;
 import ha.model.ownership.VolumeOwnership;
@@ -51,23 +52,11 @@ public final class WrongVolumes {
 
   public record ResourceOnWrongVolume(String device, String cause) implements ProblemKind {
     @Override
-    public String text() {
-      return cause;
-    }
-
-    @Override
-    public String next() {
-      return "the cluster does not start or move the resource";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(FIX);
-    }
-
-    @Override
-    public String subject() {
-      return device;
+    public Message message() {
+      return Message.of(cause)
+          .next("the cluster does not start or move the resource")
+          .fixes(FIX)
+          .subject(device);
     }
   }
 }

@@ -4,7 +4,7 @@ import ha.fencing.ipmi.sim.BmcFaults.Reply;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.CipherSuite;
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.IpmiMessage;
 import ha.fencing.ipmi.wire.Privilege;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +41,7 @@ final class BmcCommands {
   }
 
   /** Answers a request; the session is empty for one outside any session. */
-  Message answer(Message request, Optional<BmcSession> session, BmcFaults faults) {
+  IpmiMessage answer(IpmiMessage request, Optional<BmcSession> session, BmcFaults faults) {
     byte[] data = request.requestData();
     return switch (request.networkFunction()) {
       case IpmiCodes.APPLICATION -> application(request, data, session, faults);
@@ -57,8 +57,8 @@ final class BmcCommands {
     };
   }
 
-  private Message application(
-      Message request, byte[] data, Optional<BmcSession> session, BmcFaults faults) {
+  private IpmiMessage application(
+      IpmiMessage request, byte[] data, Optional<BmcSession> session, BmcFaults faults) {
     return switch (request.command()) {
       case IpmiCodes.GET_CHANNEL_AUTHENTICATION ->
           // IPMI 2.0 only: no 1.5 authentication type, named accounts, RMCP+ sessions.
@@ -72,7 +72,8 @@ final class BmcCommands {
     };
   }
 
-  private Message inSession(Message request, byte[] data, BmcSession session, BmcFaults faults) {
+  private IpmiMessage inSession(
+      IpmiMessage request, byte[] data, BmcSession session, BmcFaults faults) {
     return switch (request.command()) {
       case IpmiCodes.GET_DEVICE_ID ->
           // Device 0x20 rev 1, firmware 1.0, IPMI 2.0, chassis, SDR and sensors, no manufacturer.
@@ -84,8 +85,8 @@ final class BmcCommands {
     };
   }
 
-  private static Message privilege(
-      Message request, byte[] data, BmcSession session, BmcFaults faults) {
+  private static IpmiMessage privilege(
+      IpmiMessage request, byte[] data, BmcSession session, BmcFaults faults) {
     if (data.length < 1) {
       return request.response(IpmiCodes.BAD_LENGTH);
     }
@@ -98,7 +99,7 @@ final class BmcCommands {
     return request.response(IpmiCodes.OK, Bytes.of(session.privilege.number()));
   }
 
-  private static Message suites(Message request, byte[] data, BmcFaults faults) {
+  private static IpmiMessage suites(IpmiMessage request, byte[] data, BmcFaults faults) {
     if (data.length < 3) {
       return request.response(IpmiCodes.BAD_LENGTH);
     }
@@ -118,7 +119,8 @@ final class BmcCommands {
     return request.response(IpmiCodes.OK, records);
   }
 
-  private Message chassis(Message request, byte[] data, BmcSession session, BmcFaults faults) {
+  private IpmiMessage chassis(
+      IpmiMessage request, byte[] data, BmcSession session, BmcFaults faults) {
     if (busy.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
       return request.response(IpmiCodes.NODE_BUSY);
     }

@@ -3,7 +3,7 @@ package ha.fencing.ipmi.sim;
 import ha.fencing.ipmi.sim.SimulatedSensors.Part;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.IpmiMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +30,7 @@ final class BmcSensorCommands {
     this.sensors = sensors;
   }
 
-  Message answer(Message request) {
+  IpmiMessage answer(IpmiMessage request) {
     byte[] data = request.requestData();
     if (request.networkFunction() == IpmiCodes.SENSOR) {
       return (request.command() == IpmiCodes.GET_SENSOR_READING && data.length == 1)
@@ -52,7 +52,7 @@ final class BmcSensorCommands {
     };
   }
 
-  private Message chunk(Message request, byte[] data) {
+  private IpmiMessage chunk(IpmiMessage request, byte[] data) {
     int id = Bytes.int16(data, 2);
     int offset = Bytes.int8(data, 4);
     int end = offset + Bytes.int8(data, 5);
@@ -70,7 +70,7 @@ final class BmcSensorCommands {
         IpmiCodes.OK, Bytes.join(next, Arrays.copyOfRange(RECORDS.get(id), offset, end)));
   }
 
-  private Message reading(Message request, int number) {
+  private IpmiMessage reading(IpmiMessage request, int number) {
     return switch (number) {
       case 0 -> part(request, Part.POWER_SUPPLY_1, 0, 0x01, 0x03);
       case 1 -> part(request, Part.POWER_SUPPLY_2, 0, 0x01, 0x03);
@@ -82,7 +82,8 @@ final class BmcSensorCommands {
     };
   }
 
-  private Message part(Message request, Part part, int raw, int healthyBits, int failedBits) {
+  private IpmiMessage part(
+      IpmiMessage request, Part part, int raw, int healthyBits, int failedBits) {
     return sensors.isRemoved(part)
         ? request.response(IpmiCodes.NOT_PRESENT)
         : request.response(

@@ -2,7 +2,7 @@ package ha.fencing.ipmi.sim;
 
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.IpmiMessage;
 import ha.fencing.ipmi.wire.Privilege;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +18,7 @@ final class BmcUserCommands {
     this.users = List.copyOf(users);
   }
 
-  Message answer(Message request, byte[] data, BmcSession session) {
+  IpmiMessage answer(IpmiMessage request, byte[] data, BmcSession session) {
     return switch (request.command()) {
       case IpmiCodes.GET_USER_ACCESS, IpmiCodes.GET_USER_NAME, IpmiCodes.SET_USER_PASSWORD ->
           session.privilege == Privilege.ADMINISTRATOR
@@ -28,7 +28,7 @@ final class BmcUserCommands {
     };
   }
 
-  private Message administer(Message request, byte[] data) {
+  private IpmiMessage administer(IpmiMessage request, byte[] data) {
     boolean access = request.command() == IpmiCodes.GET_USER_ACCESS;
     if (data.length < (access ? 2 : 1)) {
       return request.response(IpmiCodes.BAD_LENGTH);

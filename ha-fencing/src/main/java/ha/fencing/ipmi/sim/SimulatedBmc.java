@@ -1,7 +1,7 @@
 package ha.fencing.ipmi.sim;
 
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.IpmiMessage;
 import ha.fencing.ipmi.wire.RmcpPacket;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -179,7 +179,7 @@ public final class SimulatedBmc implements AutoCloseable {
                   now.pingless ? Optional.empty() : Optional.of(RmcpPacket.pong(tag));
               case RmcpPacket.Pong pong -> Optional.empty();
               case RmcpPacket.Sessionless bare ->
-                  Message.parse(bare.message())
+                  IpmiMessage.parse(bare.message())
                       .map(m -> commands.answer(m, Optional.empty(), now))
                       .map(m -> RmcpPacket.sessionless(m.bytes()));
               case RmcpPacket.Plus plus -> plus(plus, now);
@@ -191,7 +191,7 @@ public final class SimulatedBmc implements AutoCloseable {
       return frame.bare() ? sessions.answer(frame, now) : Optional.empty();
     }
     if (frame.bare()) {
-      return Message.parse(frame.payload())
+      return IpmiMessage.parse(frame.payload())
           .map(m -> commands.answer(m, Optional.empty(), now))
           .map(m -> RmcpPacket.bare(IpmiCodes.IPMI, m.bytes()));
     }
@@ -199,13 +199,13 @@ public final class SimulatedBmc implements AutoCloseable {
   }
 
   private Optional<byte[]> inSession(BmcSession session, RmcpPacket.Plus frame, BmcFaults now) {
-    Optional<Message> request =
+    Optional<IpmiMessage> request =
         session
             .cipher
             .orElseThrow()
             .open(frame)
             .filter(p -> session.window.accept(frame.sequence()) || now.sloppy)
-            .flatMap(Message::parse);
+            .flatMap(IpmiMessage::parse);
     if (request.isEmpty()) {
       return Optional.empty();
     }
@@ -217,7 +217,7 @@ public final class SimulatedBmc implements AutoCloseable {
         return Optional.empty();
       }
     }
-    Message answer = commands.answer(request.get(), Optional.of(session), now);
+    IpmiMessage answer = commands.answer(request.get(), Optional.of(session), now);
     if (function == IpmiCodes.APPLICATION && request.get().command() == IpmiCodes.CLOSE_SESSION) {
       sessions.remove(session);
     }

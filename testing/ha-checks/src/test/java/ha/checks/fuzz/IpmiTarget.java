@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.fencing.ipmi.wire.CipherSuite;
 import ha.fencing.ipmi.wire.Handshake;
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.IpmiMessage;
 import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.SessionCipher;
 import java.util.List;
@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /** A packet from a BMC. With tag 1 the input is encrypted and signed first, as in a session. */
 final class IpmiTarget implements FuzzTarget {
-  private static final Message REQUEST =
-      Message.request(IpmiCodes.CHASSIS, IpmiCodes.GET_CHASSIS_STATUS, 1);
+  private static final IpmiMessage REQUEST =
+      IpmiMessage.request(IpmiCodes.CHASSIS, IpmiCodes.GET_CHASSIS_STATUS, 1);
 
   private final SessionCipher cipher = new SessionCipher(CipherSuite.SUITE_17, new byte[32]);
 
@@ -39,19 +39,19 @@ final class IpmiTarget implements FuzzTarget {
       case null -> false;
       case RmcpPacket.Ping _, RmcpPacket.Pong _ -> true;
       case RmcpPacket.Sessionless bare ->
-          Message.parse(bare.message()).filter(IpmiTarget::isReply).isPresent();
+          IpmiMessage.parse(bare.message()).filter(IpmiTarget::isReply).isPresent();
       case RmcpPacket.Plus plus -> {
         Optional<byte[]> opened = cipher.open(plus);
         if (sealed) {
           assertThat(opened.orElseThrow()).isEqualTo(body);
         }
-        yield opened.flatMap(Message::authentic).filter(IpmiTarget::isReply).isPresent()
+        yield opened.flatMap(IpmiMessage::authentic).filter(IpmiTarget::isReply).isPresent()
             || Handshake.settled(plus.payload()).isPresent();
       }
     };
   }
 
-  private static boolean isReply(Message message) {
+  private static boolean isReply(IpmiMessage message) {
     return message.answers(REQUEST)
         && message.completion() == IpmiCodes.OK
         && message.responseData().length > 0;

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** One IPMI message, request or response, as it is carried in a payload of type IPMI. */
-public final class Message {
+public final class IpmiMessage {
   private static final int BMC = 0x20;
   private static final int CONSOLE = 0x81;
   private static final int HEADER = 6;
@@ -16,7 +16,8 @@ public final class Message {
   private final int command;
   private final byte[] body;
 
-  private Message(int to, int networkFunction, int from, int sequence, int command, byte[] body) {
+  private IpmiMessage(
+      int to, int networkFunction, int from, int sequence, int command, byte[] body) {
     this.to = to;
     this.networkFunction = networkFunction;
     this.from = from;
@@ -26,18 +27,18 @@ public final class Message {
   }
 
   /** A request to a BMC; {@code sequence} from 0 to 63. */
-  public static Message request(int networkFunction, int command, int sequence, byte... data) {
-    return new Message(BMC, networkFunction, CONSOLE, sequence, command, data.clone());
+  public static IpmiMessage request(int networkFunction, int command, int sequence, byte... data) {
+    return new IpmiMessage(BMC, networkFunction, CONSOLE, sequence, command, data.clone());
   }
 
   /** The response to this request. */
-  public Message response(int completion, byte... data) {
-    return new Message(
+  public IpmiMessage response(int completion, byte... data) {
+    return new IpmiMessage(
         from, networkFunction | 1, to, sequence, command, Bytes.join(Bytes.of(completion), data));
   }
 
   /** Reads a message whose two checksums are right. */
-  public static Optional<Message> parse(byte[] bytes) {
+  public static Optional<IpmiMessage> parse(byte[] bytes) {
     return authentic(bytes)
         .filter(m ->
             bytes[2] == Bytes.checksum(bytes, 0, 2)
@@ -49,12 +50,12 @@ public final class Message {
    * redundant and some BMCs get them wrong (Supermicro X9SCM-iiF, according to FreeIPMI's list of
    * workarounds).
    */
-  public static Optional<Message> authentic(byte[] bytes) {
+  public static Optional<IpmiMessage> authentic(byte[] bytes) {
     if (bytes.length < HEADER + 1) {
       return Optional.empty();
     }
     return Optional.of(
-        new Message(
+        new IpmiMessage(
             Bytes.int8(bytes, 0),
             Bytes.int8(bytes, 1) >> 2,
             Bytes.int8(bytes, 3),
@@ -81,7 +82,7 @@ public final class Message {
   }
 
   /** Whether this is a response (with a completion code) to {@code request}. */
-  public boolean answers(Message request) {
+  public boolean answers(IpmiMessage request) {
     return networkFunction == (request.networkFunction | 1)
         && command == request.command
         && sequence == request.sequence
