@@ -86,9 +86,9 @@ class SimulateTest {
 
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
     assertThat(lines).hasSize(40);
-    assertThat(lines.get(6)).startsWith("{\"test\": \"s6\", \"after\": ");
-    assertThat(lines.get(7)).startsWith("{\"test\": \"missing\", \"error\": ");
-    assertThat(lines.get(39)).startsWith("{\"test\": \"s39\", \"after\": ");
+    assertThat(lines.get(6)).startsWith("{\"test\":\"s6\",\"after\":");
+    assertThat(lines.get(7)).startsWith("{\"test\":\"missing\",\"error\":");
+    assertThat(lines.get(39)).startsWith("{\"test\":\"s39\",\"after\":");
   }
 
   @Test
@@ -174,7 +174,7 @@ class SimulateTest {
         .contains("all resources were running normally")
         .containsPattern("far +stops on");
     assertThat(simulate("-f", file, "--format", "json").out())
-        .contains("\"assumptions\": [\"assumed: no resource is running yet");
+        .contains("\"assumptions\":[\"assumed: no resource is running yet");
   }
 
   @Test
