@@ -7,9 +7,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.model.yaml.syntax.YamlEdit;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +37,14 @@ class TextFileTest {
   void isTheSameTextHoweverItIsSaved(byte[] bytes) throws Exception {
     assertThat(TextFile.read(bytes)).isEqualTo(TEXT);
     assertThat(TextFile.readAny(bytes)).isEqualTo(TEXT);
+  }
+
+  @ParameterizedTest
+  @MethodSource("asPeopleSaveIt")
+  void isEditedInTheSameWayHoweverItIsSaved(byte[] bytes) throws Exception {
+    YamlEdit edit = YamlEdit.of(TextFile.read(bytes)).orElseThrow();
+
+    assertThat(edit.put(List.of("name"), "b").text()).isEqualTo("# Büro\nname: b\n\n");
   }
 
   @Test
