@@ -123,6 +123,23 @@ public record StatusProblem(
         needsAction);
   }
 
+  public StatusProblem withCode(Coded kind) {
+    return new StatusProblem(
+        severity,
+        resource,
+        node,
+        text,
+        since,
+        next,
+        nextAt,
+        remedy,
+        Optional.of(kind.code()),
+        fields,
+        fixes,
+        subject,
+        needsAction);
+  }
+
   public StatusProblem withFixes(List<Fix> others) {
     return new StatusProblem(
         severity,

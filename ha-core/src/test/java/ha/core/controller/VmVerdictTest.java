@@ -27,8 +27,10 @@ import ha.core.api.verdict.LiveMoves;
 import ha.core.api.verdict.MoveForecast;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.PlanSummaries;
+import ha.core.controller.event.CoreEvent;
 import ha.core.controller.state.FenceCheckResult;
 import ha.core.controller.state.HostProblem;
+import ha.core.controller.state.PendingHostChecks;
 import ha.jobs.MovePlanner;
 import ha.model.DeviceId;
 import ha.model.NodeName;
@@ -76,6 +78,7 @@ final class VmVerdictTest {
         checked(node, tool, Duration.ZERO);
       }
       fenceCheck(node, true);
+      pending(node);
       publish(
           node,
           UplinkReport.EMPTY
@@ -93,6 +96,11 @@ final class VmVerdictTest {
   private void checked(NodeName node, ToolEvidence tool, Duration ago) {
     scene.attribute(
         node, tool.attribute(), Long.toString(scene.cluster.wall().minus(ago).getEpochSecond()));
+  }
+
+  private void pending(NodeName node, HostProblem.Kind... checks) {
+    scene.attribute(
+        node, PendingHostChecks.ATTRIBUTE, new PendingHostChecks(List.of(checks)).write());
   }
 
   private void fenceCheck(NodeName target, boolean good) {
@@ -182,6 +190,56 @@ final class VmVerdictTest {
         .as("the doctor's exit code")
         .allMatch(loss -> loss.verdict() == Survival.READY);
     assertThat(moves().hasPendingChecks()).isTrue();
+  }
+
+  @Test
+  void aHostCheckThatHasNotRunProvesNothing() {
+    pending(BOB, HostProblem.Kind.TEST_VM, HostProblem.Kind.BACKUP_ACCESS);
+    assertAnswer(WEB, FAILOVER, "NOT_VERIFIED check-pending");
+    assertAnswer(MAIL, FAILOVER, "YES");
+    assertThat(headline().summary()).endsWith("bob has not finished its host checks: test-vm");
+    assertThat(scene.problems()).isEmpty();
+
+    pending(BOB, HostProblem.Kind.BACKUP_ACCESS);
+    assertAnswer(WEB, FAILOVER, "YES");
+  }
+
+  @Test
+  void aServerThatReportsNoHostChecksHasNotRunThem() {
+    scene.cluster.step(
+        BOB, new CoreEvent.AttributeSet(PendingHostChecks.ATTRIBUTE, Optional.empty()));
+    scene.cluster.settle();
+    assertAnswer(WEB, FAILOVER, "NOT_VERIFIED check-pending");
+  }
+
+  @Test
+  void aDaemonOfFormat10NeedNotReportItsHostChecks() {
+    pending(BOB, HostProblem.Kind.TEST_VM);
+    ApiView v = scene.view();
+    var old =
+        new ApiView(
+            v.at(),
+            v.self(),
+            v.record(),
+            v.definitions(),
+            v.term(),
+            v.leader(),
+            v.leading(),
+            v.own(),
+            v.quorum(),
+            v.links(),
+            v.programs(),
+            10,
+            v.counts(),
+            v.unrecorded(),
+            v.poweringOn(),
+            v.intactVolumes());
+    assertThat(
+            ClusterVerdict.status(old, MoveForecast.of(old, Scheduler::decide))
+                .failover()
+                .orElseThrow()
+                .verdict())
+        .isEqualTo(Survival.READY);
   }
 
   @Test

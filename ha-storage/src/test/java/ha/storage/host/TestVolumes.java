@@ -17,7 +17,7 @@ public final class TestVolumes {
 
   private TestVolumes() {}
 
-  static ManagedVolume volume(String name, int minor) {
+  public static ManagedVolume volume(String name, int minor) {
     return new ManagedVolume(
         new ResourceId(name),
         "id" + minor,

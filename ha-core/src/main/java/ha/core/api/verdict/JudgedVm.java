@@ -3,20 +3,26 @@ package ha.core.api.verdict;
 import ha.api.ClusterStatus;
 import ha.api.ResourceStatus;
 import ha.api.StatusProblem;
+import ha.api.VerdictCode;
 import ha.api.VerdictQuestion;
 import ha.api.VerdictReason;
 import ha.backup.BackupProblems;
 import ha.core.api.status.DrbdadmFails;
 import ha.core.api.view.ApiView;
 import ha.core.api.whatif.PredictedMove;
+import ha.core.controller.state.HostProblem;
 import ha.core.controller.state.IndexedDefinitions;
+import ha.core.controller.state.PendingHostChecks;
+import ha.core.controller.state.VerdictEffect.AffectedSide;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.ClusterUplinks;
 import ha.model.volume.DrbdToolFault;
 import ha.model.yaml.check.ResourceDependencies;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,7 +106,35 @@ record JudgedVm(
         .toList();
   }
 
-  private boolean isOn(ProblemEffects.AffectedSide side, NodeName server, List<NodeName> targets) {
+  /** A reason for each server on which a check that affects this answer has no result. */
+  List<VerdictReason> pendingChecks(VerdictQuestion question, List<NodeName> targets) {
+    if (view.format() < PendingHostChecks.FORMAT) {
+      return List.of();
+    }
+    List<VerdictReason> reasons = new ArrayList<>();
+    view.reports()
+        .forEach((server, report) -> {
+          List<String> checks =
+              PendingHostChecks.in(report.attributes()).kinds().stream()
+                  .filter(kind ->
+                      kind.effects().stream()
+                          .anyMatch(effect ->
+                              effect.question() == question
+                                  && isOn(effect.side(), server, targets)))
+                  .map(HostProblem.Kind::key)
+                  .toList();
+          if (!checks.isEmpty()) {
+            reasons.add(
+                VerdictCode.CHECK_PENDING.reason(
+                    server,
+                    server + " has not finished its host checks: " + Phrases.list(checks),
+                    MoveAnswers.WAIT));
+          }
+        });
+    return reasons;
+  }
+
+  private boolean isOn(AffectedSide side, NodeName server, List<NodeName> targets) {
     boolean source = node().equals(Optional.of(server));
     return switch (side) {
       case SOURCE -> source;

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 
 /** Answers whether a VM can fail over, and whether it can migrate. */
 record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
-  private static final Fix WAIT =
+  static final Fix WAIT =
       Fix.hactl("doctor").after("if this lasts for more than a few minutes, run");
 
   VerdictAnswer failover() {
@@ -130,6 +130,7 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
       Optional<PredictedMove> move = vm.predicted(moves);
       addPrediction(answer, move);
       vm.targets(move).forEach(target -> addTarget(answer, target));
+      vm.pendingChecks(question, vm.targets(move)).forEach(answer::doubt);
     }
     return answer;
   }

@@ -41,6 +41,7 @@ record RestoreAnswer(JudgedVm vm) {
       uncovered(backups).forEach(answer::fault);
       if (!backups.isEmpty()) {
         vm.problems(answer.question(), ProblemEffects.FAULTS, vm.spares()).forEach(answer::fault);
+        vm.pendingChecks(answer.question(), vm.spares()).forEach(answer::doubt);
       }
     }
     for (BackupHealth backup : backups) {

@@ -40,6 +40,11 @@ class HostWarningsTest extends HandlerScene {
 
     assertThat(new StatusBuilder(view).problems())
         .filteredOn(problem -> problem.text().startsWith("on alice, "))
+        .allSatisfy(problem -> {
+          assertThat(problem.code().orElseThrow().value()).isEqualTo("state-disk-problem");
+          assertThat(problem.fields()).containsOnlyKeys("node", "detail", "next");
+          assertThat(problem.subject()).isEmpty();
+        })
         .map(problem -> problem.text() + " | " + problem.remedy())
         .containsExactly("on alice, /var/lib/had is full | free space");
   }

@@ -41,8 +41,8 @@ final class ServerFaultsTest extends HandlerScene {
 
   @Test
   void theSameProblemOnAnotherServerIsAnotherFault() {
-    assertThat(ids(BOB, new NodeProblems.MigrationLoginFailed(BOB, "refused", "")))
-        .isNotEqualTo(ids(ALICE, new NodeProblems.MigrationLoginFailed(ALICE, "refused", "")));
+    assertThat(ids(BOB, new NodeProblems.OtherHostProblem(BOB, "refused", "", "")))
+        .isNotEqualTo(ids(ALICE, new NodeProblems.OtherHostProblem(ALICE, "refused", "", "")));
   }
 
   @Test

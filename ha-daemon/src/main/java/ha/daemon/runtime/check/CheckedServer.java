@@ -65,10 +65,14 @@ record CheckedServer(NodeName self, StorageHost host, Path root, CoreSnapshot st
     return Replica.of(state.record().attributes(), volume.name(), self);
   }
 
+  static boolean usesLibvirt(VmRecord vm) {
+    return vm.complete() && vm.hypervisor() != HypervisorType.XEN;
+  }
+
   /** The libvirt VMs whose disks this server has. */
   List<VmRecord> libvirtVms() {
     return state.record().vms().stream()
-        .filter(vm -> vm.complete() && vm.hypervisor() != HypervisorType.XEN)
+        .filter(CheckedServer::usesLibvirt)
         .filter(vm ->
             state
                 .record()

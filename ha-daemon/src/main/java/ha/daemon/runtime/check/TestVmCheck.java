@@ -5,6 +5,7 @@ import ha.core.controller.state.HostProblem;
 import ha.host.ToolQuery;
 import ha.host.domain.StartTestVm;
 import ha.host.libvirt.LibvirtDriver;
+import ha.host.schedule.CoreSnapshot;
 import ha.model.system.OptionalFiles;
 import ha.model.vm.VmRecord;
 import java.io.IOException;
@@ -24,6 +25,11 @@ final class TestVmCheck implements ReadinessCheck {
       Pattern.compile("(?m)^\\s*security_require_confined\\s*=\\s*1");
 
   private Optional<String> acceptedPolicy = Optional.empty();
+
+  @Override
+  public boolean appliesTo(CoreSnapshot state) {
+    return state.record().vms().stream().anyMatch(CheckedServer::usesLibvirt);
+  }
 
   @Override
   public Optional<String> inputs(CheckedServer server) {

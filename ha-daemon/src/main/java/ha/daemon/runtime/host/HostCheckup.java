@@ -5,17 +5,16 @@ import ha.api.Endpoints;
 import ha.api.NodeCheckup;
 import ha.api.RequestError;
 import ha.api.job.JobMessages.ManagedVolumeList;
-import ha.core.api.status.NodeProblems.NotEnabledAtBoot;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
 import ha.core.call.DaemonError;
+import ha.core.controller.state.HostProblem;
 import ha.daemon.http.ConsoleExpiry;
 import ha.host.domain.TypedVms;
 import ha.host.drbd.ProcDrbd;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.ledger.Revision;
-import ha.model.message.Coded;
 import ha.model.message.Fix;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.YamlReader;
@@ -117,7 +116,7 @@ public record HostCheckup(
         .map(problem ->
             new DoctorFinding(
                 DoctorFinding.Grade.WARNING,
-                Coded.of(NotEnabledAtBoot.class),
+                HostProblem.Kind.START_AT_BOOT.code(),
                 Optional.empty(),
                 problem.text(),
                 List.of(Fix.advice(problem.remedy()))));

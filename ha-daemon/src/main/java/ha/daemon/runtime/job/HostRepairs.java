@@ -13,7 +13,6 @@ import ha.host.schedule.DaemonTasks;
 import ha.jobs.JobLocks;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.storage.host.DrbdToolCheck;
 import ha.storage.host.StorageHost;
 import ha.storage.host.VolumeReconciler;
 import ha.storage.plan.VolumeJobs;
@@ -34,7 +33,7 @@ record HostRepairs(
   private static final int MAX_LENGTH = 400;
 
   void schedule(StorageHost host, DaemonTasks tasks) {
-    DrbdToolCheck.schedule(self, host, tasks, attributes::set);
+
     new VolumeReconciler(
             self,
             host,

@@ -139,9 +139,7 @@ public final class JobAdapter
     var repairs =
         new HostRepairs(self, api, monitor, attributes, request -> tryToStart(request).isEmpty());
     repairs.schedule(host, tasks);
-    if (HostMonitor.runsAsService()) {
-      ReadinessChecks.schedule(config, host, repositories, tasks, monitor);
-    }
+    ReadinessChecks.schedule(config, host, repositories, tasks, monitor, attributes);
     logins = repairs.watchLogins(host, tasks);
     resyncWait = new ResyncWait(self, host, tasks, api);
     vms = new VmQueries(host, definitions, api);

@@ -29,6 +29,7 @@ final class ReadinessTaskTest {
   private boolean overloaded;
   private boolean awaitsStableInputs;
   private int runs;
+  private ReadinessTask<HostProblem> task;
   private Duration runTime = Duration.ZERO;
   private Runnable duringRead = () -> {};
   private Optional<HostProblem> reported = Optional.empty();
@@ -75,8 +76,8 @@ final class ReadinessTaskTest {
                 : Optional.empty();
           }
         };
-    var _ =
-        new ReadinessTask(
+    task =
+        new ReadinessTask<>(
             check,
             daemon.tasks,
             _ -> needed,
@@ -95,6 +96,67 @@ final class ReadinessTaskTest {
   private void change(boolean breaks) {
     broken = breaks;
     files += "changed";
+  }
+
+  private boolean isPending() {
+    return task.isPending(daemon.tasks.now());
+  }
+
+  /** Ends the result, and then needs the check again. */
+  private void restart(Runnable meanwhile) {
+    needed = false;
+    daemon.tasks.publish(
+        VirtualTasks.leader(ReadinessChecksTest.DEFINITIONS, ClusterRecord.EMPTY, true, true));
+    assertThat(isPending()).as("not needed").isFalse();
+    daemon.publish(ReadinessChecksTest.DEFINITIONS, ClusterRecord.EMPTY);
+    after(100);
+    meanwhile.run();
+    needed = true;
+    daemon.tasks.publish(
+        VirtualTasks.leader(ReadinessChecksTest.DEFINITIONS, ClusterRecord.EMPTY, true, true));
+    daemon.publish(ReadinessChecksTest.DEFINITIONS, ClusterRecord.EMPTY);
+  }
+
+  @Test
+  void theFirstResultComesSoonEvenOnAnOverloadedHost() {
+    restart(() -> overloaded = true);
+    after(9);
+    assertThat(isPending()).isTrue();
+    after(7);
+    assertThat(isPending()).isFalse();
+  }
+
+  @Test
+  void aCheckIsPendingUntilItsProblemIsReported() {
+    restart(() -> broken = true);
+    for (int second = 0; second < 30; second++) {
+      boolean hasProblem = after(1).isPresent();
+      assertThat(isPending()).isNotEqualTo(hasProblem);
+    }
+    assertThat(reported).isPresent();
+  }
+
+  @Test
+  void aTimeoutIsNoResult() {
+    restart(() -> slow = true);
+    assertThat(after(300)).isEmpty();
+    assertThat(isPending()).isTrue();
+  }
+
+  @Test
+  void aHangingCheckLosesItsEvidence() {
+    List<Boolean> pending = new ArrayList<>();
+    duringRead =
+        () -> {
+          duringRead = () -> {};
+          after(590);
+          pending.add(isPending());
+          after(20);
+          pending.add(isPending());
+        };
+    after(20);
+    assertThat(pending).containsExactly(false, true);
+    assertThat(isPending()).isFalse();
   }
 
   @Test

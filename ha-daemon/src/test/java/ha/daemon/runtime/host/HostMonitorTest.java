@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import ha.core.controller.event.CoreEvent;
 import ha.core.controller.state.HostProblem;
+import ha.core.controller.state.PendingHostChecks;
 import ha.daemon.runtime.host.StateDiskCheck.Space;
 import ha.model.MonoTime;
 import java.io.IOException;
@@ -77,6 +78,20 @@ class HostMonitorTest {
     frozen.release();
     probe.join();
     assertThat(check.problem(later)).isEmpty();
+  }
+
+  @Test
+  void aProblemIsReportedBeforeTheCompletionOfItsCheck() {
+    HostMonitor watch = new HostMonitor(new StateDiskCheck(STATE), events::add);
+    watch.reportPending(_ -> {
+      watch.report(HostProblem.Kind.TEST_VM, Optional.of(new HostProblem("no QEMU", "", "")));
+      return List.of();
+    });
+    watch.tick(NOW);
+    watch.tick(NOW);
+    assertThat(events)
+        .map(event -> ((CoreEvent.AttributeSet) event).attribute())
+        .containsExactly(HostProblem.Kind.TEST_VM.attribute(), PendingHostChecks.ATTRIBUTE);
   }
 
   @Test

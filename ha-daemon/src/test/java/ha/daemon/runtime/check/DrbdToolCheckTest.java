@@ -1,4 +1,4 @@
-package ha.storage.host;
+package ha.daemon.runtime.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,8 @@ import ha.model.ledger.ToolEvidence;
 import ha.model.volume.DrbdToolFault;
 import ha.model.volume.ManagedVolume;
 import ha.model.yaml.YamlReader;
+import ha.storage.host.DrbdConfigFile;
+import ha.storage.host.TestVolumes;
 import ha.storage.simulated.SimulatedHost;
 import ha.storage.simulated.ToolCall;
 import java.time.Duration;
@@ -21,10 +23,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class DrbdToolCheckTest {
-  private static final NodeName ALICE = ReconcilerFixture.ALICE;
+  private static final NodeName ALICE = ReadinessChecksTest.ALICE;
   private static final String YAML =
-      ReconcilerFixture.YAML
-          + "  db: {agent: drbd, with: {resource: db}, promotable: {clone-max: 2, notify: true}}\n";
+      """
+      cluster: {name: test, fencing: false}
+      nodes: {alice: {links: [10.0.0.1]}, bob: {links: [10.0.0.2]}}
+      resources:
+        web: {agent: drbd, with: {resource: web}, promotable: {clone-max: 2, notify: true}}
+        db: {agent: drbd, with: {resource: db}, promotable: {clone-max: 2, notify: true}}
+      """;
 
   private final SimulatedHost host = new SimulatedHost();
   private final VirtualTasks daemon = new VirtualTasks();
@@ -34,7 +41,7 @@ final class DrbdToolCheckTest {
   void startTwoReplicas() {
     for (ManagedVolume volume : List.of(TestVolumes.WEB, TestVolumes.volume("db", 101))) {
       host.write(
-          DrbdConfigFile.path(volume),
+          "/etc/drbd.d/" + volume.name() + ".res",
           new DrbdConfigFile(volume, false).withFencing(host.fenceHandler()));
       set("drbd-" + volume.name(), Optional.of("resource=" + volume.name() + " role=Secondary"));
     }
