@@ -132,8 +132,11 @@ final class CommandLeader implements ClusterApi {
       List<OperationRecord> history = new ArrayList<>();
       history.add(done(CommandCluster.MOUNT, "start"));
       server.guests().forEach(guest -> history.add(done(new ResourceId(guest.name), "start")));
-      server.volumes.forEach(
-          volume -> history.add(done(volume, server.isPrimary(volume) ? "promote" : "demote")));
+      for (ResourceId volume : server.volumes) {
+        // Without a recurring monitor, the report of a replica is stale.
+        history.add(done(volume, "monitor", Duration.ofSeconds(10)));
+        history.add(done(volume, server.isPrimary(volume) ? "promote" : "demote"));
+      }
       if (!server.isOff()) {
         reports.put(
             server.name, new NodeReport(0, history, List.of(), new TreeMap<>(), false, List.of()));
@@ -143,8 +146,12 @@ final class CommandLeader implements ClusterApi {
   }
 
   private static OperationRecord done(ResourceId resource, String operation) {
+    return done(resource, operation, Duration.ZERO);
+  }
+
+  private static OperationRecord done(ResourceId resource, String operation, Duration interval) {
     return new OperationRecord(
-        new OperationKey(resource, operation, Duration.ZERO),
+        new OperationKey(resource, operation, interval),
         AgentRef.builtIn("dummy"),
         1,
         new OperationRecord.Answer(OperationRecord.Status.DONE, 0, 0, ""),

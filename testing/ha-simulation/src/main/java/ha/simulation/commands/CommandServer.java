@@ -184,12 +184,13 @@ final class CommandServer {
   /** In the words of the DRBD agent. */
   String replicaState(ResourceId volume) {
     SimulatedDrbd.Resource resource = host.drbd.up(volume.value());
-    return "resource=%s role=%s disk=%s peer=peer,%s,Unknown,%s"
+    return "resource=%s role=%s disk=%s peer=peer,%s,%s,%s"
         .formatted(
             volume,
             resource.primary ? "Primary" : "Secondary",
             resource.disk(),
             resource.connected ? "Connected" : "Connecting",
+            !resource.connected ? "Unknown" : resource.peerPrimary ? "Primary" : "Secondary",
             resource.peerDisk().orElse("DUnknown"));
   }
 
