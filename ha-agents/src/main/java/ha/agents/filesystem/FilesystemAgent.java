@@ -51,6 +51,7 @@ public final class FilesystemAgent implements ResourceAgent {
 
   private final UnkillableProcesses probing;
   private final UnkillableProcesses mounting;
+  private final CacheFlushes flushes;
 
   /**
    * @param system the host's root directory
@@ -62,6 +63,7 @@ public final class FilesystemAgent implements ResourceAgent {
     this.proc = system.resolve("proc");
     this.probing = new UnkillableProcesses(new ProcFs(proc));
     this.mounting = new UnkillableProcesses(new ProcFs(proc));
+    this.flushes = new CacheFlushes(cluster, proc);
   }
 
   @Override
@@ -155,7 +157,10 @@ public final class FilesystemAgent implements ResourceAgent {
       }
     }
     List<String> words = new ArrayList<>(List.of("-t", p.type()));
-    p.options().ifPresent(options -> words.addAll(List.of("-o", options)));
+    List<String> options = CacheFlushes.mountOptions(p.type(), p.optionList());
+    if (!options.isEmpty()) {
+      words.addAll(List.of("-o", String.join(",", options)));
+    }
     words.addAll(List.of("--", p.device(), directory.toString()));
     Command command = Tools.command("mount", words.toArray(String[]::new));
     CommandOutcome outcome = call.run(command);
@@ -219,7 +224,7 @@ public final class FilesystemAgent implements ResourceAgent {
    * Resolves symbolic links to get the path that the kernel reports. Never accesses the directory
    * itself if it is a mount point, because that file system may hang.
    */
-  private static Path real(Path directory, Mounts mounts) {
+  static Path real(Path directory, Mounts mounts) {
     Path named = directory;
     try {
       for (int links = 0; links <= MAX_LINKS && named.getParent() != null; links++) {
@@ -235,7 +240,7 @@ public final class FilesystemAgent implements ResourceAgent {
     return named;
   }
 
-  /** Checks that the mount matches the parameters, and that it responds. */
+  /** Checks that the mount matches the parameters, responds, and passes flushes on. */
   private AgentResult judge(AgentCall call, FilesystemParameters p, Mounts mounts, Mount mount)
       throws InterruptedException, IOException {
     boolean bind = FilesystemParameters.isBind(call);
@@ -260,6 +265,7 @@ public final class FilesystemAgent implements ResourceAgent {
     AgentResult probed = new IoProbe(call, p, probing).run(mount);
     if (probed.equals(AgentResult.OK)) {
       silentSince.remove(call.resource());
+      return flushes.ensure(call, mount);
     }
     if (!(probed instanceof Ok silent && silent.degraded())) {
       return probed;

@@ -4,6 +4,7 @@ import ha.agents.AgentProvider;
 import ha.agents.AgentSettings;
 import ha.agents.ResourceAgent;
 import ha.agents.drbd.LinbitAgent;
+import ha.agents.filesystem.OcfFilesystem;
 import ha.model.definition.AgentRef;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,8 +20,14 @@ public final class OcfProvider implements AgentProvider {
   @Override
   public Optional<ResourceAgent> agent(AgentRef ref, AgentSettings settings) {
     return ref.standard().equals(OcfScripts.STANDARD) && ref.provider().isPresent()
-        ? Optional.of(LinbitAgent.of(ref, new OcfAgent(ref, settings, helpers(settings)), settings))
+        ? Optional.of(wrapped(ref, new OcfAgent(ref, settings, helpers(settings)), settings))
         : Optional.empty();
+  }
+
+  private static ResourceAgent wrapped(AgentRef ref, OcfAgent script, AgentSettings settings) {
+    return ref.toString().equals("ocf:heartbeat:Filesystem")
+        ? new OcfFilesystem(script, settings.cluster(), Path.of("/"))
+        : LinbitAgent.of(ref, script, settings);
   }
 
   private AttributeHelpers helpers(AgentSettings settings) {

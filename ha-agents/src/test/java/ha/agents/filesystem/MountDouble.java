@@ -57,6 +57,8 @@ final class MountDouble implements Commands {
   boolean heartbeatEnds = true;
 
   boolean quorate = true;
+  boolean remountFails;
+  boolean remountBlocks;
 
   /** Sets the directory that contains the fake {@code /proc} and {@code /sys}. */
   void on(Path root) {
@@ -137,7 +139,8 @@ final class MountDouble implements Commands {
     }
     return switch (words.getFirst()) {
       case "od" -> Calls.runner().run(command, deadline);
-      case "mount" -> stuck ? hung(words) : mount(words);
+      case "mount" ->
+          stuck ? hung(words) : words.contains("remount,barrier=1") ? remount() : mount(words);
       case "umount" -> umount(words);
       case "stat", "ls", "dd", "rm" -> silent || stuck ? hung(words) : said(0, "");
       case "ocfs2_hb_ctl" -> {
@@ -178,8 +181,24 @@ final class MountDouble implements Commands {
       String name = device.substring(device.lastIndexOf('/') + 1);
       write("sys/kernel/config/cluster/ocfs2/heartbeat/" + OCFS2_REGION + "/dev", name + "\n");
     }
-    show();
+    setBarriers(List.of(options.split(",")).contains("barrier=1"));
     return said(0, "");
+  }
+
+  private CommandOutcome remount() {
+    if (remountBlocks) {
+      process(STUCK, "mount.ocfs2", 'D');
+      List<String> running = List.of(STUCK + " mount.ocfs2 (D)");
+      return new CommandOutcome.Expired("", running, running);
+    }
+    setBarriers(!remountFails);
+    return remountFails ? said(1, "mount.ocfs2: Invalid argument while mounting\n") : said(0, "");
+  }
+
+  /** OCFS2 lists the option only while it is on. */
+  synchronized void setBarriers(boolean on) {
+    mounted = mounted.replace(",barrier=1", "").replace("\n", on ? ",barrier=1\n" : "\n");
+    show();
   }
 
   private synchronized CommandOutcome umount(List<String> words) {
