@@ -145,7 +145,14 @@ final class BackingDisks {
       return failure;
     }
     boolean primary = roles.contains("Primary");
-    ReplicaAttributes.onlyRoleKnown(call, drbd.name(), primary ? "Primary" : "Secondary");
+    // Only a sample that shows progress ends a stall.
+    String stall =
+        watched.values().stream()
+            .flatMap(disk -> disk.stalls.stall().stream())
+            .map(known -> known.word)
+            .findFirst()
+            .orElse("");
+    ReplicaAttributes.onlyRoleKnown(call, drbd.name(), primary ? "Primary" : "Secondary", stall);
     String reason =
         "drbdsetup does not respond, so the replication state is unknown; a disk of this node may"
             + " hang";

@@ -30,11 +30,12 @@ record ReplicaAttributes(AgentCall call, Drbd drbd) {
     forgetState(call);
   }
 
-  static void onlyRoleKnown(AgentCall call, String resource, String role) {
+  /** {@code stall} is empty, or the word of a {@link StallDetector.Stall}. */
+  static void onlyRoleKnown(AgentCall call, String resource, String role, String stall) {
     call.attributes()
         .set(
             STATE + call.resource().base(),
-            Optional.of("resource=" + resource + " role=" + role + " disk=Unknown"));
+            Optional.of("resource=" + resource + " role=" + role + " disk=Unknown" + stall));
   }
 
   static void forgetState(AgentCall call) {

@@ -30,7 +30,15 @@ final class StallDetector {
   private Optional<MonoTime> since = Optional.empty();
   private boolean overdue;
 
+  /** True if the volume has had requests in every sample since its I/O was suspended. */
+  private boolean mayHaveLostRequest;
+
   void sample(DrbdStatistics statistics, MonoTime now) {
+    mayHaveLostRequest =
+        statistics.io().userPending() > 0 && (mayHaveLostRequest || statistics.isSuspended());
+    if (mayHaveLostRequest && stall().equals(Optional.of(Stall.LOST_REQUEST))) {
+      return; // The requests of other VMs on this volume do not complete the lost one.
+    }
     Optional<PendingIo> current = pending(statistics);
     if (!current.equals(pending)) {
       pending = current;
@@ -44,7 +52,7 @@ final class StallDetector {
     return pending.filter(_ -> overdue).map(PendingIo::place);
   }
 
-  private static Optional<PendingIo> pending(DrbdStatistics statistics) {
+  private Optional<PendingIo> pending(DrbdStatistics statistics) {
     DrbdStatistics.IoCounters io = statistics.io();
     if (io.diskPending() > 0) {
       return Optional.of(new PendingIo(Stall.DISK, io.diskProgress()));
@@ -52,9 +60,11 @@ final class StallDetector {
     if (io.userPending() == 0 || statistics.isSuspended()) {
       return Optional.empty();
     }
-    return Optional.of(
-        io.peerPending() > 0
-            ? new PendingIo(Stall.PEER, io.peerProgress())
-            : new PendingIo(Stall.LOST_REQUEST, io.diskProgress() + io.peerProgress()));
+    if (io.peerPending() > 0) {
+      return Optional.of(new PendingIo(Stall.PEER, io.peerProgress()));
+    }
+    // On a cluster file system, the heartbeat and other VMs advance the counters meanwhile.
+    long progress = mayHaveLostRequest ? 0 : io.diskProgress() + io.peerProgress();
+    return Optional.of(new PendingIo(Stall.LOST_REQUEST, progress));
   }
 }

@@ -1,5 +1,6 @@
 package ha.core.api.replica;
 
+import ha.api.Replica;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.InstanceStates;
 import ha.core.controller.state.NodeReport;
@@ -11,6 +12,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.MigrationVolumes;
 import ha.model.definition.NodeDefinition;
 import ha.model.history.InstanceState;
+import ha.model.ledger.OperatorOverride.ReplicaBehind;
 
 /**
  * Chooses which of two members continues when their replicas or lock managers are disconnected. The
@@ -18,7 +20,17 @@ import ha.model.history.InstanceState;
  */
 record ReplicaTiebreaker(ApiView situation, Definitions definitions) {
 
-  /** If the volume has two primaries because of a migration, the node that runs the VM wins. */
+  /** From the worst to the best replica to continue with. */
+  private enum Fitness {
+    UNFIT,
+    UNKNOWN,
+    FIT
+  }
+
+  /**
+   * If the volume has two primaries because of a migration, the node that runs the VM wins.
+   * Otherwise a replica that can complete writes wins.
+   */
   boolean keepsVolume(ResourceId volume, NodeName node, NodeName peer) {
     ResourceId vm = MigrationVolumes.of(definitions).get(volume);
     if (vm != null) {
@@ -27,7 +39,29 @@ record ReplicaTiebreaker(ApiView situation, Definitions definitions) {
         return order > 0;
       }
     }
-    return wins(node, peer);
+    int order = fitness(volume, node).compareTo(fitness(volume, peer));
+    return order != 0 ? order > 0 : wins(node, peer);
+  }
+
+  private Fitness fitness(ResourceId volume, NodeName node) {
+    if (!situation.reports().containsKey(node)
+        || situation.record().override(ReplicaBehind.key(volume, node)).isPresent()) {
+      return Fitness.UNFIT;
+    }
+    return Replica.of(situation.record().attributes(), volume, node)
+        .map(ReplicaTiebreaker::fitness)
+        .orElse(Fitness.UNKNOWN);
+  }
+
+  /** DRBD's tools can block on a hanging disk before the stall is reported. */
+  private static Fitness fitness(Replica replica) {
+    if (replica.hasHangingDisk()) {
+      return Fitness.UNFIT;
+    }
+    if (replica.anyDiskIs("Unknown")) {
+      return Fitness.UNKNOWN;
+    }
+    return replica.isUpToDate() ? Fitness.FIT : Fitness.UNFIT;
   }
 
   /**

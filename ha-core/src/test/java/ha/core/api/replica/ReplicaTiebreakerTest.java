@@ -16,6 +16,9 @@ import ha.model.Term;
 import ha.model.definition.AgentRef;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.Position;
 import ha.model.plan.Plan;
 import ha.model.snapshot.OperationRecord;
 import ha.model.yaml.YamlReader;
@@ -28,9 +31,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests which node keeps a dual-primary volume when the replication link is cut during a migration
+ * Tests which node keeps a dual-primary volume when the replication link is cut. A migration goes
  * from bob to alice.
  */
 final class ReplicaTiebreakerTest {
@@ -53,6 +58,8 @@ final class ReplicaTiebreakerTest {
               """)
           .orElseThrow();
 
+  private ClusterRecord record = ClusterRecord.EMPTY;
+
   @Test
   void theSourceWinsWhileItRunsTheVm() {
     assertThat(winners(report(done("important", "start", 1)), report(done("vm", "start", 1))))
@@ -71,7 +78,42 @@ final class ReplicaTiebreakerTest {
     assertThat(winners(report(), report())).containsExactly(ALICE);
   }
 
-  private static List<NodeName> winners(NodeReport alice, NodeReport bob) {
+  @ParameterizedTest
+  @CsvSource({
+    "disk=UpToDate stalled=disk, disk=UpToDate stalled=peer, bob",
+    "disk=Unknown, disk=UpToDate, bob",
+    "disk=Unknown stalled=disk, disk=Unknown, bob",
+    "disk=Diskless, disk=UpToDate, bob",
+    "disk=Inconsistent, disk=UpToDate, bob",
+    "disk=UpToDate stalled=peer, disk=UpToDate, alice",
+    "disk=UpToDate stalled=disk, disk=UpToDate stalled=disk, alice"
+  })
+  void aReplicaThatCanCompleteWritesOutranksThePriority(String alice, String bob, String winner) {
+    reportReplica(ALICE, alice);
+    reportReplica(BOB, bob);
+    assertThat(winners(report(done("important", "start", 1)), report()))
+        .containsExactly(new NodeName(winner));
+  }
+
+  @Test
+  void aReplicaWithAnOutdatedMarkLoses() {
+    reportReplica(ALICE, "disk=UpToDate");
+    reportReplica(BOB, "disk=UpToDate");
+    var mark = new OperatorOverride.ReplicaBehind(new ResourceId("disk"), ALICE, 1);
+    commit(new LedgerEntry.OverrideSet(Instant.EPOCH, mark, LedgerEntry.CLUSTER, ""));
+    assertThat(winners(report(done("important", "start", 1)), report())).containsExactly(BOB);
+  }
+
+  private void reportReplica(NodeName node, String words) {
+    Optional<String> value = Optional.of("resource=r0 role=Primary " + words);
+    commit(new LedgerEntry.AttributeChanged(Instant.EPOCH, node, "drbd-disk", value, "agent"));
+  }
+
+  private void commit(LedgerEntry entry) {
+    record = record.apply(new Position(new Term(1), record.position().index() + 1), entry);
+  }
+
+  private List<NodeName> winners(NodeReport alice, NodeReport bob) {
     LeaderView leader =
         new LeaderView(
             new Term(1),
@@ -86,7 +128,7 @@ final class ReplicaTiebreakerTest {
         new ApiView(
             Instant.EPOCH,
             ALICE,
-            ClusterRecord.EMPTY,
+            record,
             Optional.of(DEFINITIONS),
             new Term(1),
             Optional.of(ALICE),
