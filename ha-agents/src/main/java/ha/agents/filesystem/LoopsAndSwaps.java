@@ -6,6 +6,7 @@ import ha.model.system.OptionalFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Finds loop devices and swap files, which keep a file system busy without any process. A loop
@@ -33,9 +34,18 @@ record LoopsAndSwaps(AgentCall call, Path system) {
     }
   }
 
+  /** The directories in {@code /sys/block} of the loop devices with this backing file. */
+  List<Path> loopsOf(Path file) {
+    return loops(file.toString()::equals);
+  }
+
   private List<Path> loops(Mounts mounts, Mount mount) {
+    return loops(file -> isOn(mounts, mount, file));
+  }
+
+  private List<Path> loops(Predicate<String> backingFile) {
     return OptionalFiles.entries(system.resolve("sys/block"), "loop*").stream()
-        .filter(device -> isOn(mounts, mount, line(device.resolve("loop/backing_file"))))
+        .filter(device -> backingFile.test(line(device.resolve("loop/backing_file"))))
         .toList();
   }
 

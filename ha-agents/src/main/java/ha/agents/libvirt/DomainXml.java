@@ -1,5 +1,7 @@
 package ha.agents.libvirt;
 
+import ha.agents.filesystem.DiskFileFlushes.GuestDisk;
+import ha.host.domain.BufferedDisks;
 import ha.host.domain.FirmwareXml;
 import ha.model.xml.InvalidXmlException;
 import ha.model.xml.XmlTree;
@@ -97,6 +99,41 @@ record DomainXml(String text, XmlTree root) {
               + " <nvram> to a file on a replicated file system, or set <loader stateless='yes'/>");
     }
     return problems;
+  }
+
+  /** The writable disks that are files. */
+  List<GuestDisk> diskFiles() {
+    return root.all("devices/disk").stream()
+        .filter(disk -> disk.attribute("device").orElse("disk").equals("disk"))
+        .filter(disk -> disk.first("readonly").isEmpty())
+        .map(disk ->
+            new GuestDisk(
+                disk.attribute("source", "file"),
+                Set.of("none", "directsync").contains(disk.attribute("driver", "cache"))))
+        .filter(disk -> !disk.path().isEmpty())
+        .toList();
+  }
+
+  /** The text that libvirt gets. */
+  String forStart() {
+    return BufferedDisks.in(text, directFilesOnOcfs2());
+  }
+
+  /** The files that need {@link BufferedDisks}. It accesses their file systems. */
+  List<String> directFilesOnOcfs2() {
+    return diskFiles().stream()
+        .filter(GuestDisk::direct)
+        .map(GuestDisk::path)
+        .filter(DomainXml::isOnOcfs2)
+        .toList();
+  }
+
+  private static boolean isOnOcfs2(String file) {
+    try {
+      return Files.getFileStore(Path.of(file)).type().equals("ocfs2");
+    } catch (IOException e) {
+      return false; // QEMU reports a missing file, and the monitor an unsafe one.
+    }
   }
 
   /** Call this only when the file systems that the domain depends on are mounted. */

@@ -19,6 +19,7 @@ import ha.agents.Seen;
 import ha.agents.ToolRun.Answer;
 import ha.agents.Watch;
 import ha.agents.WrongParameter;
+import ha.agents.filesystem.DiskFileFlushes;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Inactive;
 import ha.agents.vm.BootWait;
@@ -72,6 +73,7 @@ public final class LibvirtAgent implements ResourceAgent {
   private final ResumePermit permit;
   private final ExternalChanges changes;
   private final DomainFirmware firmware;
+  private final DiskFileFlushes flushes;
   private final HostView view;
   private final Map<LibvirtDriver, DomainWatches> watchesByUri = new ConcurrentHashMap<>();
 
@@ -86,6 +88,7 @@ public final class LibvirtAgent implements ResourceAgent {
     this.permit = new ResumePermit(settings);
     this.changes = new ExternalChanges(settings, system);
     this.firmware = new DomainFirmware(settings, system, processes);
+    this.flushes = new DiskFileFlushes(cluster, system);
     this.hangs = new HungGuests(new StorageStall(system), cluster);
   }
 
@@ -98,12 +101,26 @@ public final class LibvirtAgent implements ResourceAgent {
   public AgentResult perform(AgentCall call) throws InterruptedException {
     TypedGuest typed = new TypedGuest(call, cluster);
     Optional<AgentResult> early = typed.earlyResult();
-    return early.isPresent()
-        ? early.get()
-        : MonitorRounds.perform(
+    if (early.isPresent()) {
+      return early.get();
+    }
+    AgentCall resolved = typed.resolved();
+    AgentResult result =
+        MonitorRounds.perform(
             view.libvirt(Virsh.local(call).driver()),
             call,
-            () -> ResourceAgent.super.perform(typed.resolved()));
+            () -> ResourceAgent.super.perform(resolved));
+    // A domain that has just started has no dump yet.
+    Optional<DomainXml> running = changes.lastChecked(call);
+    return flushes.after(
+        call,
+        result,
+        running.map(DomainXml::text),
+        () -> running.or(() -> asStarted(resolved)).map(DomainXml::diskFiles).orElse(List.of()));
+  }
+
+  private static Optional<DomainXml> asStarted(AgentCall call) {
+    return xml(call).known().map(xml -> DomainXml.parse(xml.forStart()));
   }
 
   @Override
@@ -236,8 +253,8 @@ public final class LibvirtAgent implements ResourceAgent {
     Path file = scratchFile(call);
     try {
       remembered.put(call.resource(), domain.line());
-      PrivateFiles.replace(file, xml.text());
-    } catch (IOException e) {
+      PrivateFiles.replace(file, xml.forStart());
+    } catch (IOException | InvalidXmlException e) {
       return AgentResult.failed("cannot write the domain's state files: " + e.getMessage());
     }
     changes.starting(call, xml);

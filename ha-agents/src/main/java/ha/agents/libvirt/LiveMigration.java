@@ -8,13 +8,16 @@ import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.vm.MigrationLimit;
 import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.VmParameters;
+import ha.host.domain.BufferedDisks;
 import ha.host.libvirt.DomainState.Phase;
 import ha.host.libvirt.LibvirtDriver;
 import ha.host.libvirt.LibvirtMigration;
 import ha.host.libvirt.LifecycleEvent;
 import ha.model.MonoTime;
 import ha.model.definition.MigrationSettings;
+import ha.model.system.PrivateFiles;
 import ha.model.xml.InvalidXmlException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +55,9 @@ final class LiveMigration {
   private final boolean paused;
   private volatile Optional<MonoTime> suspended = Optional.empty();
   private Optional<Duration> pause = Optional.empty();
+
+  /** The files that become {@link BufferedDisks} on the target. */
+  private List<String> unsafeFiles = List.of();
 
   LiveMigration(
       AgentCall call,
@@ -107,16 +113,17 @@ final class LiveMigration {
     ResumeConnection connection = new ResumeConnection(target, Path.of(scratch + ".pipe"));
     try {
       connection.open();
-      return move(processes, connection);
+      return move(processes, connection, scratch);
     } finally {
       connection.close();
     }
   }
 
-  private AgentResult move(QemuProcesses processes, ResumeConnection connection)
+  private AgentResult move(QemuProcesses processes, ResumeConnection connection, Path scratch)
       throws InterruptedException {
     boolean seen = processes.of(domain).known().filter(qemu -> !qemu.isEmpty()).isPresent();
-    AgentResult result = AgentResult.inOrder(this::activateDisks, this::prepare, this::transfer);
+    AgentResult result =
+        AgentResult.inOrder(this::activateDisks, this::prepare, () -> transfer(scratch));
     // libvirt normally ends QEMU itself. The paused guest then need not wait for more queries.
     boolean exited =
         result instanceof AgentResult.Ok
@@ -156,8 +163,10 @@ final class LiveMigration {
   private List<String> problems(Path scratch) throws InterruptedException {
     List<String> problems;
     try {
+      DomainXml running = DomainXml.parse(job.inspect());
+      unsafeFiles = running.directFilesOnOcfs2();
       problems =
-          new TargetCheck(source, target, DomainXml.parse(job.inspect()), scratch)
+          new TargetCheck(source, target, running, scratch)
               .problems(domain, VmParameters.checksMemory(call));
     } catch (InvalidXmlException e) {
       return List.of("nothing was checked, because virsh dumpxml failed on this node");
@@ -178,12 +187,29 @@ final class LiveMigration {
         .result("virsh");
   }
 
+  /** The XML is dumped only now, because it must include the migration mark. */
+  private AgentResult transfer(Path scratch) throws InterruptedException {
+    if (unsafeFiles.isEmpty()) {
+      return transfer(Optional.empty());
+    }
+    Optional<String> xml = source.read(source.driver().portableXml(uuid));
+    if (xml.isEmpty()) {
+      return AgentResult.failed("virsh dumpxml failed on this node");
+    }
+    try {
+      PrivateFiles.replace(scratch, BufferedDisks.in(xml.get(), unsafeFiles));
+    } catch (IOException | InvalidXmlException e) {
+      return AgentResult.failed("cannot write the XML for the target: " + e.getMessage());
+    }
+    return transfer(Optional.of(scratch));
+  }
+
   /** A tunneled transfer uses the libvirt connection, so it is encrypted like that connection. */
-  private AgentResult transfer() throws InterruptedException {
+  private AgentResult transfer(Optional<Path> xml) throws InterruptedException {
     Duration forRollback = call.share(3, Duration.ofMinutes(1));
     MonoTime deadline = call.clock().now().plus(call.remaining().minus(forRollback));
     List<String> words =
-        commands.start(target.driver(), nativeTransport.map(NativeTransport::target));
+        commands.start(target.driver(), nativeTransport.map(NativeTransport::target), xml);
     LOG.info(
         "migrating {} to {}, transport: {}",
         call.resource(),

@@ -20,6 +20,8 @@ import ha.agents.Seen;
 import ha.agents.Watch;
 import ha.agents.WrongParameter;
 import ha.agents.command.Following;
+import ha.agents.filesystem.DiskFileFlushes;
+import ha.agents.filesystem.DiskFileFlushes.GuestDisk;
 import ha.agents.vm.BootWait;
 import ha.agents.vm.MigrationLimit;
 import ha.agents.vm.MigrationWatch;
@@ -33,6 +35,7 @@ import ha.host.xen.XenDriver;
 import ha.host.xen.XlLog;
 import ha.model.NodeName;
 import ha.model.event.GuestEvents.GuestPoweredOff;
+import ha.model.vm.XlSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +64,7 @@ public final class XenAgent implements ResourceAgent {
   private final DomainChanges changes;
   private final ResumePermit permit;
   private final DeviceModels deviceModels;
+  private final DiskFileFlushes flushes;
 
   /** The identities of started domains. Their files may be changed or missing at the stop. */
   private final ResourceNotes remembered;
@@ -77,6 +81,7 @@ public final class XenAgent implements ResourceAgent {
     this.view = new XenView(cluster.host().xen(), system);
     this.changes = new DomainChanges(system, cluster);
     this.deviceModels = new DeviceModels(system);
+    this.flushes = new DiskFileFlushes(cluster, system);
     this.permit = new ResumePermit(settings);
     this.remembered = new ResourceNotes(settings.runDirectory().resolve("xen"));
     this.met = new ResourceNotes(settings.runDirectory().resolve("xen-met"));
@@ -93,10 +98,22 @@ public final class XenAgent implements ResourceAgent {
   public AgentResult perform(AgentCall call) throws InterruptedException {
     TypedGuest typed = new TypedGuest(call, cluster);
     Optional<AgentResult> early = typed.earlyResult();
-    return early.isPresent()
-        ? early.get()
-        : MonitorRounds.perform(
-            view.tool(), call, () -> ResourceAgent.super.perform(typed.resolved()));
+    if (early.isPresent()) {
+      return early.get();
+    }
+    AgentCall resolved = typed.resolved();
+    AgentResult result =
+        MonitorRounds.perform(view.tool(), call, () -> ResourceAgent.super.perform(resolved));
+    return flushes.after(call, result, resolved.parameters(), () -> writableDisks(resolved));
+  }
+
+  private static List<GuestDisk> writableDisks(AgentCall call) {
+    return XlFiles.text(call).known().stream()
+        .flatMap(text -> XlSettings.read(text).list("disk").stream())
+        .map(XlDisk::read)
+        .filter(disk -> disk.writable() && disk.isLocalPath())
+        .map(disk -> new GuestDisk(disk.target(), /* direct= */ false))
+        .toList();
   }
 
   @Override

@@ -5,6 +5,7 @@ import static ha.host.ToolText.concat;
 import ha.host.HypervisorDriver;
 import ha.host.ToolQuery;
 import ha.host.ToolText;
+import ha.host.domain.BufferedDisks;
 import ha.host.domain.CdDrive;
 import ha.host.domain.CpuModels;
 import ha.host.domain.VmRenderer;
@@ -247,6 +248,12 @@ public record LibvirtDriver(String uri) implements HypervisorDriver {
   @Override
   public List<String> attach(VmRecord vm, VmDevice device) {
     return changeDevice(vm, text(vm, device), "attach-device");
+  }
+
+  /** Attaches a disk as one of the {@link BufferedDisks}. */
+  public List<String> attachBuffered(VmRecord vm, VmDevice disk) {
+    return changeDevice(
+        vm, BufferedDisks.in(text(vm, disk), List.of(disk.source())), "attach-device");
   }
 
   @Override

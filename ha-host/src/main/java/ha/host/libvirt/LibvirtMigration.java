@@ -4,6 +4,7 @@ import ha.host.ToolQuery;
 import ha.host.ToolText;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,13 +34,16 @@ public record LibvirtMigration(LibvirtDriver driver, String uuid) {
    *
    * @param direct the only address on which the target's QEMU listens for unencrypted memory.
    *     Without it, the memory goes through the libvirt connection.
+   * @param xml the definition for the target, if it differs from that of the running domain
    */
-  public List<String> start(LibvirtDriver target, Optional<InetAddress> direct) {
+  public List<String> start(
+      LibvirtDriver target, Optional<InetAddress> direct, Optional<Path> xml) {
     List<String> words =
         new ArrayList<>(
             driver.virsh(
                 "migrate", "--live", "--p2p", "--suspend", "--auto-converge", "--abort-on-error"));
     words.addAll(direct.map(LibvirtMigration::directOptions).orElse(List.of("--tunnelled")));
+    xml.ifPresent(file -> words.add("--xml=" + file));
     return ToolText.concat(words, uuid, target.uri());
   }
 

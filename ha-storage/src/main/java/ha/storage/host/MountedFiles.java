@@ -63,6 +63,13 @@ public record MountedFiles(StorageTools tools, VolumeFiles place) {
     }
   }
 
+  public static boolean isOnOcfs2(StorageTools tools, String path)
+      throws IOException, InterruptedException {
+    return mounts(tools.host()).stream()
+        .anyMatch(
+            mount -> mount.type().equals("ocfs2") && path.startsWith(mount.directory() + "/"));
+  }
+
   public boolean isMounted() throws IOException, InterruptedException {
     return mounts(tools.host()).stream()
         .anyMatch(mount ->

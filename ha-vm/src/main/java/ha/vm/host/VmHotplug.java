@@ -12,6 +12,7 @@ import ha.model.vm.HypervisorType;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
+import ha.storage.host.MountedFiles;
 import ha.storage.host.StorageTools;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -109,7 +110,12 @@ record VmHotplug(StorageTools tools, VmRecord vm) {
       // QEMU would keep a detached disk open, and would lack an attached one in a migration.
       throw new IOException("an IDE disk has no hot-plug; run: hactl restart " + vm.name());
     } else if (current.isEmpty()) {
-      tools.run(driver().attach(vm, device));
+      tools.run(
+          vm.hypervisor() != HypervisorType.XEN
+                  && vm.spec().fileSystem().isPresent()
+                  && MountedFiles.isOnOcfs2(tools, device.source())
+              ? LibvirtDriver.SYSTEM.attachBuffered(vm, device)
+              : driver().attach(vm, device));
     } else if (device.type() == DeviceType.DISK && !current.get().equals(device.source())) {
       // This may be the overlay of a backup, which has the newest data.
       throw new IOException("the guest uses " + current.get() + " as " + device.address());
