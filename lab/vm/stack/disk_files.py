@@ -77,6 +77,31 @@ def set_up(run: Run) -> None:
     check_records(run)
 
 
+def prepare(run: Run) -> None:
+    """Creates the cluster unless it is still up."""
+    if run.lab.alice.run(f"ls {DIRECTORY}/mail-disk*")[0] != 0:
+        set_up(run)
+    run.lab.wait("both hosts have the file system", lambda: is_redundant(run), PATIENCE, pause=3)
+    spread(run)
+
+
+def spread(run: Run) -> None:
+    """Each host runs one VM, so that both replicas get writes of their own."""
+    host, other = hosts(run)
+    if records.latest("mail").node == host.name:
+        hactl(run, host, f"migrate mail --to {other.name} --yes --timeout 10min")
+    run.lab.wait(f"mail writes on {other.name}", lambda: writes("mail", other.name), PATIENCE)
+    for node, vm in ((host, VM), (other, "mail")):
+        if "cache='none'" in node.must(f"virsh dumpxml {vm}"):
+            raise LabError(f"{vm} uses direct I/O, which loses writes on OCFS2")
+
+
+def check_files(run: Run) -> int:
+    """Checks the records of both VMs, and returns their number. Each host reads its own replica."""
+    paths = {vm: disks(run, vm)[0] for vm in (VM, "mail")}
+    return int(max(sum(records.check_disks(node, paths, RECORDS_OFFSET).values()) for node in run.lab.each()))
+
+
 def take_snapshot(run: Run, name: str) -> list[Records]:
     """Both hosts must find one instant of the guest in the snapshot's files."""
     host, _ = hosts(run)

@@ -3,9 +3,10 @@
 import random
 import time
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
 from typing import Protocol
 
-from stack import layout, power_failure, records, vm_faults, wire_bridges
+from stack import disk_files, layout, power_failure, records, vm_faults, wire_bridges
 from stack.faulty_disk import DiskState
 from stack.lab import DETECTION
 from stack.machine import LabError
@@ -24,19 +25,48 @@ class RandomRun(Run, Protocol):
     minutes: float
 
 
-def is_detached(node: StockMachine) -> bool:
-    return bool(node.run(f'grep -q ds:Diskless/ /proc/drbd || test ! -b "{BACKING_DEVICE}"', timeout=20)[0] == 0)
+class StorageRun(RandomRun, Protocol):
+    disk_files: bool
 
 
-def check_no_rollback() -> None:
+@dataclass(frozen=True)
+class Storage:
+    """A kind of storage for the guests' disks. check_records reads both replicas, and returns the number of records."""
+
+    volume: str
+    vms: tuple[str, ...]
+    prepare: Callable[[Run], object]
+    is_in_sync: Callable[[Run], bool]
+    check_records: Callable[[Run], int]
+
+
+def check_backing_devices(run: Run) -> int:
+    return int(max(records.check_disks(node, {VM: BACKING_DEVICE}, RECORDS_OFFSET)[VM] for node in run.lab.each()))
+
+
+OWN_VOLUME = Storage(VOLUME, (VM,), vm_faults.prepare, lambda run: is_healthy(run.lab), check_backing_devices)
+DISK_FILES = Storage("images", (VM, "mail"), disk_files.prepare, disk_files.is_redundant, disk_files.check_files)
+
+
+def is_detached(node: StockMachine, volume: str = VOLUME) -> bool:
+    script = f'grep -q ds:Diskless/ /proc/drbd || test ! -b "$(drbdadm sh-ll-dev {volume}/0)"'
+    return bool(node.run(script, timeout=20)[0] == 0)
+
+
+def check_no_rollback(vm: str = VM) -> None:
     """Needs no disk: a guest that has started from old data repeats record numbers."""
     boots: dict[int, str] = {}
-    for record in records.told(VM):
+    for record in records.told(vm):
         if boots.setdefault(record.number, record.boot) != record.boot:
-            raise LabError(f"{VM} wrote record {record.number} on {record.node} after {max(boots)} was acknowledged")
+            raise LabError(f"{vm} wrote record {record.number} on {record.node} after {max(boots)} was acknowledged")
 
 
-def recover(run: Run, faulty_disks: Sequence[StockMachine] = (), is_ready: Callable[[], bool] | None = None) -> int:
+def recover(
+    run: Run,
+    faulty_disks: Sequence[StockMachine] = (),
+    is_ready: Callable[[], bool] | None = None,
+    storage: Storage = OWN_VOLUME,
+) -> int:
     """Repairs the hardware, waits for redundancy and checks both replicas. It runs neither hactl nor drbdadm.
 
     Returns the number of records. is_ready replaces the check that both daemons are settled.
@@ -51,29 +81,31 @@ def recover(run: Run, faulty_disks: Sequence[StockMachine] = (), is_ready: Calla
     last_on = dict.fromkeys(lab.each(), 0.0)
 
     def has_recovered() -> bool:
-        check_no_rollback()
+        for vm in storage.vms:
+            check_no_rollback(vm)
         for node in lab.each():
             if node.pid():
                 last_on[node] = time.monotonic()
             elif time.monotonic() - last_on[node] > 15:  # A fence agent must have time to see that the power is off.
                 node.power("on")
         for node, since in list(last_attached.items()):
-            if not is_detached(node):
+            if not is_detached(node, storage.volume):
                 last_attached[node] = time.monotonic()
             elif time.monotonic() - since > DETACHED_SECONDS:
                 run.say(f"{node.name} reboots to get its disk back")
                 node.run("systemctl reboot", timeout=20)
                 del last_attached[node]
-        return bool(writes(VM, None, repaired) and is_healthy(lab) and (is_ready or is_settled)())
+        all_write = all(writes(vm, None, repaired) for vm in storage.vms)
+        return all_write and storage.is_in_sync(run) and (is_ready or is_settled)()
 
     def is_settled() -> bool:
         return all(lab.status(node).get("settled") for node in lab.each())
 
-    lab.wait(f"{VM} writes and {VOLUME} is in sync", has_recovered, PATIENCE, pause=3)
-    for node in lab.each():
-        count = records.check_disks(node, {VM: BACKING_DEVICE}, RECORDS_OFFSET)[VM]
-    run.say(f"{VM} writes on {records.latest(VM).node}, and both replicas have all {count} records")
-    return int(count)
+    lab.wait(f"each guest writes and {storage.volume} is in sync", has_recovered, PATIENCE, pause=3)
+    count = storage.check_records(run)
+    places = ", ".join(f"{vm} writes on {records.latest(vm).node}" for vm in storage.vms)
+    run.say(f"{places}, and both replicas have all {count} records")
+    return count
 
 
 def await_records(run: Run) -> None:
@@ -141,12 +173,13 @@ def cable_cut(run: Run) -> None:
     vm_faults.finish(run, guest_boot, restarted=False)
 
 
-def both_crash(run: Run) -> None:
+def both_crash(run: StorageRun) -> None:
     """Both hosts lose their power and their unflushed writes at the same time."""
-    vm_faults.prepare(run)
+    storage = DISK_FILES if run.disk_files else OWN_VOLUME
+    storage.prepare(run)
     run.act("both hosts lose their power")
     run.lab.together(StockMachine.lose_power)
-    recover(run)
+    recover(run, storage=storage)
 
 
 def disk_returns(run: Run) -> None:
@@ -230,12 +263,15 @@ def fault_rounds(run: RandomRun) -> Iterator[Callable[[], None]]:
         yield inject
 
 
-def random_faults(run: RandomRun) -> None:
+def random_faults(run: StorageRun) -> None:
     """Rounds of one or two random disk, link and power faults. See --seed and --minutes."""
-    vm_faults.prepare(run)
+    storage = DISK_FILES if run.disk_files else OWN_VOLUME
+    storage.prepare(run)
     for inject_faults in fault_rounds(run):
+        if run.disk_files:
+            disk_files.spread(run)
         inject_faults()
-        recover(run)
+        recover(run, storage=storage)
 
 
 for action in (boot, repair, disk_model, disk_hangs, cable_cut, both_crash, disk_returns, random_faults, disk_moves):
