@@ -13,8 +13,8 @@ public interface Dialogue {
   /** Prints an issue. */
   void concern(PreflightIssue concern);
 
-  /** Prints a command that a user or script must copy exactly. */
-  void command(String line);
+  /** Prints commands that a user or script must copy exactly, with their line breaks. */
+  void command(String text);
 
   /** True in an interactive session. */
   boolean canAsk();

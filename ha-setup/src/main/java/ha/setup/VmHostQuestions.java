@@ -1,6 +1,7 @@
 package ha.setup;
 
 import ha.setup.preflight.HostPreparation;
+import ha.setup.preflight.NetworkAdvice;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
 import java.util.List;
@@ -27,17 +28,27 @@ record VmHostQuestions(SetupQuestions questions, HostPreparation host, int numbe
   }
 
   private void network(boolean isNode) throws SetupFailure {
-    List<String> lines = host.networkAdvice(number, !isNode);
-    if (lines.isEmpty()) {
+    NetworkAdvice advice = host.networkAdvice(number, !isNode);
+    if (advice.notes().isEmpty()) {
       return;
     }
-    dialogue().command(String.join("\n", lines));
+    advice.notes().forEach(dialogue()::say);
+    // The commands follow the question, so that nobody pastes them as its answer.
     if (!questions.prepared()
-        && !questions.yes("network", "Continue without this change?", false)) {
+        && dialogue().canAsk()
+        && questions.yes("network", "Continue without this change?", false)) {
+      return;
+    }
+    if (!advice.commands().isEmpty()) {
+      dialogue().say("Paste these commands into a root shell on this server, and then reboot it:");
+      dialogue().command(String.join("\n", advice.commands()));
+      dialogue().say("");
+    }
+    if (!questions.prepared()) {
       throw new SetupFailure(
           SetupCode.HOST_NOT_PREPARED,
           "the network of this server is not ready",
-          "change /etc/network/interfaces as shown, reboot, and repeat the command");
+          "make the changes above, reboot, and repeat the command");
     }
   }
 

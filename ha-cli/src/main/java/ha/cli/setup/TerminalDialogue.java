@@ -37,9 +37,11 @@ record TerminalDialogue(Context context) implements Dialogue {
   }
 
   @Override
-  public void command(String line) {
-    // Never wrap the command, because users copy it and scripts extract it.
-    context.print(context.page().gap().exactly(Line.of(Tone.COMMAND, line)));
+  public void command(String text) {
+    // Never wrap a command, because users copy it and scripts extract it.
+    var page = context.page();
+    text.lines().forEach(line -> page.exactly(Line.of(Tone.COMMAND, line)));
+    context.print(page);
   }
 
   @Override

@@ -36,7 +36,7 @@ public final class HostPreparation {
   }
 
   /** See {@link InterfacesAdvice#of}. */
-  public List<String> networkAdvice(int number, boolean directLink) {
+  public NetworkAdvice networkAdvice(int number, boolean directLink) {
     return InterfacesAdvice.of(source, number, directLink);
   }
 

@@ -4,94 +4,77 @@ import ha.model.system.OptionalFiles;
 import ha.setup.preflight.FactSource.ToolFailure;
 import ha.setup.preflight.HostFacts.OwnAddress;
 import java.net.InetAddress;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** The entries that Debian's {@code /etc/network/interfaces} lacks for VMs. */
-record InterfacesAdvice(FactSource source, List<OwnAddress> addresses) {
+record InterfacesAdvice(FactSource source, List<OwnAddress> addresses, List<InterfacesFile> files) {
   /**
-   * The lines to print; empty if nothing is missing.
-   *
    * @param number the last byte of the proposed address on the direct cable
    */
-  static List<String> of(FactSource source, int number, boolean directLink) {
-    InterfacesAdvice advice;
+  static NetworkAdvice of(FactSource source, int number, boolean directLink) {
     try {
-      advice = new InterfacesAdvice(source, LocalNetworks.of(source, Set.of()));
+      return new InterfacesAdvice(
+              source, LocalNetworks.of(source, Set.of()), InterfacesFile.all(source))
+          .advice(number, directLink);
     } catch (ToolFailure e) {
-      return List.of(); // The preflight checks have reported this.
+      return NetworkAdvice.NONE; // The preflight checks have reported this.
     }
-    List<OwnAddress> links =
-        advice.addresses.stream().filter(own -> own.unfit().isEmpty()).toList();
-    List<String> lines = new ArrayList<>();
-    if (!links.isEmpty() && VmReadiness.bridges(source).isEmpty()) {
-      lines.addAll(advice.bridge(links.getFirst()));
-    }
-    if (directLink && links.size() == 1) {
-      lines.addAll(advice.directLink(number));
-    }
-    return lines;
   }
 
-  /** The bridge keeps the MAC address of its port, which the switch or a firewall may know. */
-  private List<String> bridge(OwnAddress lan) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "# VMs need a bridge. In /etc/network/interfaces, replace the lines of %s with:"
-            .formatted(lan.port()));
-    lines.add("auto br0");
-    lines.add("iface br0 %s static".formatted(lan.address().contains(":") ? "inet6" : "inet"));
-    lines.add("    address " + lan.address() + "/" + lan.prefix());
-    gateway(lan.port()).ifPresent(gateway -> lines.add("    gateway " + gateway));
-    lines.add("    bridge_ports " + lan.port());
-    lines.add("    bridge_hw " + lan.port());
-    if (lan.lent()) {
-      lines.add(
-          "# Reserve %s on your DHCP server, or use an address outside its range."
-              .formatted(lan.address()));
+  private NetworkAdvice advice(int number, boolean directLink) {
+    List<OwnAddress> links = addresses.stream().filter(own -> own.unfit().isEmpty()).toList();
+    if (links.isEmpty()) {
+      return NetworkAdvice.NONE;
     }
-    return lines;
+    String lan = links.getFirst().port();
+    NetworkAdvice advice =
+        VmReadiness.bridges(source).isEmpty()
+            ? BridgeAdvice.of(
+                source, files, addresses.stream().filter(own -> own.port().equals(lan)).toList())
+            : NetworkAdvice.NONE;
+    return directLink && links.size() == 1 ? advice.and(directLink(lan, number)) : advice;
   }
 
-  /** The kernel prints the address as a hexadecimal number in the CPU's byte order. */
-  private Optional<String> gateway(String port) {
-    return Pattern.compile("(?m)^" + Pattern.quote(port) + "\\t0{8}\\t(?!0{8})(\\p{XDigit}{8})\\t")
-        .matcher(source.text("/proc/net/route").orElse(""))
-        .results()
-        .findFirst()
-        .map(route -> Integer.parseUnsignedInt(route.group(1), 16))
-        .map(raw ->
-            ByteOrder.nativeOrder() == ByteOrder.BIG_ENDIAN ? Integer.reverseBytes(raw) : raw)
-        .map(raw ->
-            IntStream.range(0, 4)
-                .mapToObj(i -> String.valueOf((raw >> (8 * i)) & 0xff))
-                .collect(Collectors.joining(".")));
-  }
-
-  private List<String> directLink(int number) {
+  private NetworkAdvice directLink(String lan, int number) {
     List<String> ports = freePorts();
-    if (ports.isEmpty()) {
-      return List.of();
+    // The owner may have added the entry, and not yet rebooted.
+    if (ports.isEmpty() || ports.stream().anyMatch(this::hasStaticEntry)) {
+      return NetworkAdvice.NONE;
     }
-    String network =
-        addresses.stream().anyMatch(own -> own.neighbours(InetAddress.ofLiteral("192.168.9.1")))
-            ? "172.29.9."
-            : "192.168.9.";
-    return List.of(
-        "# A direct cable between the servers needs an address. The unused ports are: "
-            + String.join(", ", ports),
-        "# Add these lines to /etc/network/interfaces, with the port of that cable:",
-        "auto " + ports.getFirst(),
-        "iface " + ports.getFirst() + " inet static",
-        "    address " + network + number + "/24");
+    boolean taken =
+        addresses.stream().anyMatch(own -> own.neighbours(InetAddress.ofLiteral("192.168.9.1")));
+    String address = (taken ? "172.29.9." : "192.168.9.") + number + "/24";
+    String note =
+        "A direct cable between the servers needs an address, such as %s. The unused ports are: %s."
+            .formatted(address, String.join(", ", ports));
+    String port = ports.getFirst();
+    // Another program may manage the network.
+    if (isConfigured(port) || !(isConfigured(lan) || isConfigured(BridgeAdvice.BRIDGE))) {
+      return NetworkAdvice.note(note);
+    }
+    String choice = " If the cable is not in " + port + ", change that name in the last command.";
+    return NetworkAdvice.note(ports.size() == 1 ? note : note + choice)
+        .and(
+            NetworkAdvice.command(
+                "cat >>" + InterfacesFile.MAIN,
+                List.of(
+                    "",
+                    "auto " + port,
+                    "iface " + port + " inet static",
+                    "    address " + address)));
+  }
+
+  private boolean isConfigured(String port) {
+    return files.stream().anyMatch(file -> file.configures(port));
+  }
+
+  private boolean hasStaticEntry(String port) {
+    return files.stream()
+        .flatMap(file -> file.entriesOf(port).stream())
+        .anyMatch(entry -> entry.words().contains("static"));
   }
 
   /** The wired ports that have no address, and carry no bridge, bond or VLAN. */

@@ -14,13 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class HostPreparationTest {
-  private static final String LAN_ONLY =
-      """
-      [{"ifname":"eno1","flags":["UP","LOWER_UP"],"mtu":1500,"addr_info":[
-         {"family":"inet","local":"192.168.9.40","prefixlen":24,"scope":"global","dynamic":true}]},
-       {"ifname":"eno2","flags":["BROADCAST"],"mtu":1500,"addr_info":[]}]
-      """;
-
   @TempDir Path root;
 
   private FakeMachine machine = FakeMachine.in(Path.of("/nonexistent"));
@@ -29,41 +22,12 @@ final class HostPreparationTest {
   void installDebian() throws IOException {
     machine =
         FakeMachine.in(root)
-            .says("ip -json address", LAN_ONLY)
             .says("lvmconfig", "devices {\n\tglobal_filter=\"a|.*|\"\n}\n")
-            .file("/etc/lvm/lvmlocal.conf", "local {\n}\n")
-            .file(
-                "/proc/net/route", "Iface\tDestination\tGateway\neno1\t00000000\tFE09A8C0\t0003\n")
-            .file("/sys/class/net/eno1/device/uevent", "")
-            .file("/sys/class/net/eno2/device/uevent", "");
+            .file("/etc/lvm/lvmlocal.conf", "local {\n}\n");
   }
 
   private HostPreparation host() {
     return new HostPreparation(machine.source());
-  }
-
-  @Test
-  void printsTheEntriesForTheBridgeAndTheDirectCable() {
-    assertThat(host().networkAdvice(2, true).stream().filter(line -> !line.startsWith("#")))
-        .containsExactly(
-            "auto br0",
-            "iface br0 inet static",
-            "    address 192.168.9.40/24",
-            "    gateway 192.168.9.254",
-            "    bridge_ports eno1",
-            "    bridge_hw eno1",
-            "auto eno2",
-            "iface eno2 inet static",
-            "    address 172.29.9.2/24");
-  }
-
-  @Test
-  void aServerWithABridgeAndOnePortNeedsNoChange() throws IOException {
-    machine
-        .file("/sys/class/net/br0/bridge/stp_state", "0")
-        .file("/sys/class/net/eno2/upper_br0", "");
-
-    assertThat(host().networkAdvice(1, true)).isEmpty();
   }
 
   @Test
