@@ -41,9 +41,15 @@ public final class Page {
     return add(Line.of(text));
   }
 
-  /** Adds plain text after {@code mark}, with a hanging indent. */
+  /** Adds plain text after {@code mark}, with its own line breaks and a hanging indent. */
   public Page add(Line mark, String text) {
-    return add(mark, Line.of(text));
+    Line indent = Line.of(" ".repeat(mark.width()));
+    Line start = mark;
+    for (String line : text.stripTrailing().split("[\r\n]+", -1)) {
+      add(start, indent, Line.of(line));
+      start = indent;
+    }
+    return this;
   }
 
   /** Adds a dimmed remark. */

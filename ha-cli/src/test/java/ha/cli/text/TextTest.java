@@ -21,6 +21,13 @@ class TextTest {
   }
 
   @Test
+  void aMessageWithSeveralLinesKeepsThemUnderItsMark() {
+    Page page = new Page(PLAIN, 80).add(Line.of("error: "), "a:1: unknown key\r\na:2: no value\n");
+
+    assertThat(page.text()).isEqualTo("error: a:1: unknown key\n       a:2: no value\n");
+  }
+
+  @Test
   void wideCharactersCountTwice() {
     assertThat(Line.of("漢字a").width()).isEqualTo(5);
     assertThat(Line.of("e\u0301").width()).isEqualTo(1);
