@@ -3,6 +3,8 @@ package ha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.agents.command.CommandOutcome;
+import ha.agents.filesystem.NfsMount;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.ConsoleMessages.TokenList;
@@ -10,12 +12,19 @@ import ha.api.Endpoints;
 import ha.api.NodeCheckup;
 import ha.api.PlanSummary;
 import ha.cli.setup.SetupParts;
+import ha.model.NfsShare;
 import ha.model.ledger.Revision;
+import ha.model.system.OptionalFiles;
+import ha.setup.NasTieBreaker;
 import ha.setup.SetupFailure;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SoftdogFence;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -92,6 +101,66 @@ class VmSetupTest extends CommandTest {
   }
 
   @Test
+  void refusingSoftdogRemovesTheOnlyFenceDevice() {
+    StoredConfiguration stored = new StoredConfiguration();
+    String before =
+        """
+        cluster: {name: office}
+        nodes:
+          alice: {links: [10.0.0.1]}
+          bob: {links: [10.0.0.2]}
+          carol: {links: [10.0.0.3], kind: witness}
+        """;
+    stored.store(before);
+    checkupsReport(SoftdogFence.finding("alice"));
+
+    assertThatThrownBy(init()::armWatchdogs).hasMessageContaining("only softdog fences it");
+
+    assertThat(stored.revisions.get(2)).contains("agent: watchdog");
+    assertThat(stored.yaml()).isEqualToIgnoringWhitespace(before);
+  }
+
+  @Test
+  void refusingSoftdogRemovesTheLevelAndTheFileOfTheNas() throws Exception {
+    StoredConfiguration stored = new StoredConfiguration();
+    stored.store(stored.yaml().replaceAll("  carol.*\n", ""));
+    NasTieBreaker nas = nas();
+    Path other = Files.createFile(nas.mount().ensure(nas.share(), false).resolve("ha-fence-other"));
+    checkupsReport(SoftdogFence.finding("alice"));
+
+    assertThatThrownBy(() -> init().useNas(nas)).hasMessageContaining("only softdog fences it");
+
+    assertThat(stored.revisions.get(2)).contains("agent: disk");
+    assertThat(stored.yaml()).contains("fence: [[bob-bmc]]").doesNotContain("nas");
+    assertThat(OptionalFiles.entries(other.resolveSibling("."), "*")).hasSize(1);
+    assertThat(other).exists();
+  }
+
+  @Test
+  void refusingSoftdogKeepsANasThatAnEarlierRunHasAdded() throws Exception {
+    StoredConfiguration stored = new StoredConfiguration();
+    stored.store(stored.yaml().replaceAll("  carol.*\n", ""));
+    NasTieBreaker nas = nas();
+    checkupsReport(SoftdogFence.finding("alice"));
+    init("--allow-softdog").useNas(nas);
+
+    assertThatThrownBy(() -> init().useNas(nas)).hasMessageContaining("only softdog fences it");
+
+    assertThat(stored.yaml()).contains("agent: disk");
+    assertThat(OptionalFiles.entries(nas.mount().ensure(nas.share(), false), "*")).hasSize(1);
+  }
+
+  /** A directory takes the place of the share. */
+  private NasTieBreaker nas() throws IOException {
+    Path root = directory().resolve("host");
+    Files.createFile(Files.createDirectories(root.resolve("proc/self")).resolve("mounts"));
+    Files.createFile(Files.createDirectories(root.resolve("sbin")).resolve("mount.nfs"));
+    return new NasTieBreaker(
+        new NfsShare("127.0.0.9", "/cluster"),
+        new NfsMount(root, (_, _) -> new CommandOutcome.Exited(0, "", Duration.ZERO)));
+  }
+
+  @Test
   void aStepThatWouldRevertAnotherChangeIsRefused() {
     StoredConfiguration stored = new StoredConfiguration();
 
@@ -101,7 +170,8 @@ class VmSetupTest extends CommandTest {
                   stored.store(text.replace("[10.0.0.3]", "[10.0.0.9]"));
                   return text.replace("[10.0.0.2]", "[10.0.0.8]");
                 }))
-        .hasMessageContaining("was changed during the setup");
+        .hasMessageContainingAll(
+            "was changed during the setup", "root has applied revision 2", "in line 5");
 
     assertThat(stored.yaml()).contains("[10.0.0.9]", "[10.0.0.2]");
   }
@@ -160,7 +230,7 @@ class VmSetupTest extends CommandTest {
 
   @Test
   void skippedPartsAreListed() throws SetupFailure {
-    assertThat(init().finish(ExitCode.OK, "admit: bob")).isEqualTo(ExitCode.OK);
+    assertThat(init().finish(Optional.empty(), "admit: bob")).isEqualTo(ExitCode.OK);
 
     assertThat(output()).contains("still lacks backups, alerts and a console login");
   }
@@ -169,18 +239,37 @@ class VmSetupTest extends CommandTest {
   void aLaterRunDoesNotHideTheProblemsOfTheCluster() throws SetupFailure {
     clusterIs(Samples.beingFenced());
 
-    init().finish(ExitCode.OK, "admit: bob");
+    init().finish(Optional.empty(), "admit: bob");
 
     assertThat(output()).contains("The cluster has problems");
   }
 
   @Test
   void aFailedFenceTestIsTheLastWordAndPreventsTheDrill() throws SetupFailure {
-    assertThat(init().finish(ExitCode.FAILED, "drill: true")).isEqualTo(ExitCode.FAILED);
+    assertThat(init().finish(Optional.of("bob"), "drill: true")).isEqualTo(ExitCode.FAILED);
 
     assertThat(output())
         .contains("a failover may not work", "hactl fence test bob --power-cycle")
         .doesNotContain("To create a VM", "hactl drill");
+  }
+
+  @Test
+  void theAdviceAfterAFailedFenceTestNamesTheThirdServer() throws SetupFailure {
+    String three = CONFIGURATION.replace("kind: witness", "fence: [watchdog]");
+    daemon().on(Endpoints.CONFIG, _ -> new Revision(1, Samples.NOW, three, "root", ""));
+
+    init().finish(Optional.of("carol"), "admit: carol");
+
+    assertThat(output()).contains("hactl fence test carol --power-cycle");
+  }
+
+  @Test
+  void commandsKeepTheirLinesAndTheirIndentation() {
+    String commands = "cat >file <<'END'\n\n    " + "word ".repeat(60) + "end\nEND\n";
+
+    init().printCommand(commands);
+
+    assertThat(output()).isEqualTo(commands);
   }
 
   @Test

@@ -3,6 +3,8 @@ package ha.setup;
 import ha.model.NodeName;
 import ha.model.vm.VmRecord;
 import ha.setup.preflight.PreflightIssue;
+import ha.setup.preflight.SetupCode;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -16,7 +18,27 @@ public interface ClusterYaml {
   void write(YamlChange change, String why) throws SetupFailure;
 
   /** A new configuration text, and the one that it was made from. */
-  record YamlChange(String before, String after) {}
+  record YamlChange(String before, String after) {
+    /**
+     * Fails unless {@code current} is the text that this change was made from.
+     *
+     * @param origin states who has written {@code current}
+     * @param review how the user can see that change
+     */
+    public void requireBase(String current, String origin, String review) throws SetupFailure {
+      if (current.equals(before)) {
+        return;
+      }
+      // The lines themselves could contain a secret.
+      int line = Arrays.mismatch(before.split("\n", -1), current.split("\n", -1)) + 1;
+      throw new SetupFailure(
+          SetupCode.SETUP_CONFIG_INVALID,
+          ("the configuration was changed during the setup, and this step would have reverted that:"
+                  + " %s, and the first difference is in line %d")
+              .formatted(origin, line),
+          review + "; then repeat the command");
+    }
+  }
 
   /** Makes a new configuration text from the current one. */
   interface YamlEditor {

@@ -5,6 +5,8 @@ import ha.fencing.disk.FenceDisk;
 import ha.model.NfsShare;
 import ha.model.definition.Definitions;
 import ha.model.definition.PairTopology;
+import ha.setup.ClusterYaml.YamlChange;
+import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -41,20 +43,59 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
         : "'" + answer + "' is not an NFS share; expected " + NfsShare.EXPECTED;
   }
 
-  public void addTo(ClusterYaml cluster, Instant now) throws SetupFailure {
-    cluster.change("fence through the NAS", before -> addedTo(before, cluster, now));
+  /** Returns the name of the new file; empty if the cluster already uses this share. */
+  public Optional<String> addTo(ClusterYaml cluster, Instant now) throws SetupFailure {
+    String name = newName();
+    String before = cluster.read();
+    String after = addedTo(before, cluster, now, name);
+    if (after.equals(before)) {
+      return Optional.empty();
+    }
+    cluster.write(new YamlChange(before, after), "fence through the NAS");
+    return Optional.of(name);
+  }
+
+  /**
+   * Deletes a file from {@link #addTo} that the configuration no longer names.
+   *
+   * @return a warning if the file remains
+   */
+  public Optional<PreflightIssue> delete(String name) {
+    String reason;
+    try {
+      Files.deleteIfExists(mount.ensure(share, false).resolve(name));
+      return Optional.empty();
+    } catch (IOException e) {
+      reason = String.valueOf(e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      reason = "the setup was interrupted";
+    }
+    return Optional.of(
+        PreflightIssue.warns(
+            SetupCode.NAS_UNUSABLE,
+            "cannot delete the unused file " + name + " on " + share + ": " + reason,
+            "delete it on the NAS"));
+  }
+
+  /** Two clusters with the same name may use one share. */
+  private static String newName() {
+    return "ha-fence-" + UUID.randomUUID().toString().substring(0, 8);
   }
 
   /** Creates the fence disk for the nodes in {@code before}, and returns the text that uses it. */
   String addedTo(String before, ClusterYaml cluster, Instant now) throws SetupFailure {
+    return addedTo(before, cluster, now, newName());
+  }
+
+  private String addedTo(String before, ClusterYaml cluster, Instant now, String name)
+      throws SetupFailure {
     Definitions definitions = NodeAdmission.read(before);
     if (definitions.fenceDevices().values().stream()
         .anyMatch(device -> device.nfsShare().equals(Optional.of(share)))) {
       return before;
     }
     requireSuitable(definitions);
-    // Two clusters with the same name may use one share.
-    String name = "ha-fence-" + UUID.randomUUID().toString().substring(0, 8);
     String after = WatchdogLevel.addTo(before, share, name, false);
     if (!cluster.supports(after)) {
       after = WatchdogLevel.addTo(before, share, name, true);

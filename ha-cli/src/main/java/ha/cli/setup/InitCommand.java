@@ -3,6 +3,8 @@ package ha.cli.setup;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.setup.VmProtection.FailedFenceTest;
+import ha.setup.ClusterFile;
 import ha.setup.ClusterYaml;
 import ha.setup.FenceMethod;
 import ha.setup.FirstServer;
@@ -15,13 +17,10 @@ import ha.setup.NewNode;
 import ha.setup.NodeAdmission;
 import ha.setup.SecondVote;
 import ha.setup.SetupFailure;
-import ha.setup.SetupFile;
 import ha.setup.SetupQuestions;
 import ha.setup.WitnessAdmission;
 import ha.setup.preflight.HostFacts;
-import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -125,7 +124,7 @@ public final class InitCommand implements Callable<Integer> {
     FirstServer server = new FirstServer(questions, machine, here);
     if (single) {
       startAlone(server, cluster);
-      return vms ? protection(questions, share).finish(ExitCode.OK) : ExitCode.OK;
+      return vms ? protection(questions, share).finish(Optional.empty()) : ExitCode.OK;
     }
     if (!extendsPair
         || !cluster.inForce()
@@ -181,7 +180,11 @@ public final class InitCommand implements Callable<Integer> {
         check.awaitBoot(untested.get());
       }
     }
-    return vms ? protection.finish(tested) : tested;
+    Optional<FailedFenceTest> failedTest =
+        tested == ExitCode.OK
+            ? Optional.empty()
+            : Optional.of(new FailedFenceTest(untested.orElseThrow(), tested));
+    return vms ? protection.finish(failedTest) : tested;
   }
 
   private VmProtection protection(SetupQuestions questions, Optional<NasTieBreaker> share) {
@@ -311,27 +314,7 @@ public final class InitCommand implements Callable<Integer> {
           here.name() + " is already a cluster node, but the daemon is not running",
           "systemctl start had");
     }
-    return new ClusterYaml() {
-      @Override
-      public String read() throws SetupFailure {
-        return machine.read(FirstServer.DEFINITIONS).orElse("");
-      }
-
-      @Override
-      public void write(YamlChange change, String why) throws SetupFailure {
-        machine.keep(new SetupFile(FirstServer.DEFINITIONS, change.after()));
-      }
-
-      @Override
-      public List<PreflightIssue> against(String node) {
-        return List.of();
-      }
-
-      @Override
-      public boolean inForce() {
-        return false;
-      }
-    };
+    return new ClusterFile(machine);
   }
 
   private boolean admitServer(

@@ -126,12 +126,14 @@ final class RunningCluster implements ClusterYaml {
   @Override
   public void write(YamlChange change, String why) throws SetupFailure {
     Revision base = session.revision(Optional.empty());
-    if (!base.yaml().equals(change.before())) {
-      throw new SetupFailure(
-          SetupCode.SETUP_CONFIG_INVALID,
-          "the configuration was changed during the setup, and this step would have reverted that",
-          "repeat the command");
-    }
+    change.requireBase(
+        base.yaml(),
+        "%s has applied %s%s"
+            .formatted(
+                base.author(),
+                Revision.label(base.number()),
+                base.reason().isEmpty() ? "" : " (" + base.reason() + ")"),
+        "check the changes with 'hactl config history' and 'hactl config show'");
     try {
       Path file = Files.createTempFile("hactl-init", ".yaml");
       try {

@@ -83,14 +83,14 @@ record TieBreakerSetup(
           "fix the cause that 'journalctl -u had -g watchdog' shows there; then run: hactl init"
               + " --witness");
     }
-    reportReady(before);
+    reportReady(before, () -> {});
   }
 
   /** Adds the fence disk, and waits until each server can fence the other one through it. */
   void useNas(NasTieBreaker nas) throws SetupFailure {
     warnAboutLinks();
     String before = cluster.read();
-    nas.addTo(cluster, context.now());
+    Optional<String> file = nas.addTo(cluster, context.now());
     if (!await(
         "the servers have mounted the share and armed their watchdogs",
         status -> unarmed(status, DeviceTrait.MESSAGE_DISK).isEmpty())) {
@@ -102,7 +102,7 @@ record TieBreakerSetup(
           "on both servers, fix the cause that journalctl -u had -g 'fence disk|watchdog' shows;"
               + " then repeat the command");
     }
-    reportReady(before);
+    reportReady(before, () -> file.flatMap(nas::delete).ifPresent(dialogue::concern));
   }
 
   void warnAboutLinks() {
@@ -136,13 +136,14 @@ record TieBreakerSetup(
         .map(_ -> SoftdogFence.finding(node.value()));
   }
 
-  private void reportReady(String before) throws SetupFailure {
+  private void reportReady(String before, Runnable afterRollback) throws SetupFailure {
     // A daemon falls back to softdog if the hardware watchdog turns out to be unusable.
     List<PreflightIssue> softdogs = softdogs();
     if (!softdogs.isEmpty() && !allowsSoftdog) {
       cluster.change(
           "softdog was not accepted as the only fence",
           text -> WatchdogLevel.removeAddedSince(before, text));
+      afterRollback.run();
       throw new SetupFailure(SoftdogFence.refusal(softdogs.getFirst()));
     }
     softdogs.forEach(dialogue::concern);

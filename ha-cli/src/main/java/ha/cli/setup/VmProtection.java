@@ -5,7 +5,6 @@ import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.model.NfsShare;
-import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.backup.RepositoryAddress;
 import ha.model.definition.Definitions;
@@ -66,8 +65,11 @@ final class VmProtection {
     });
   }
 
-  /** Returns the exit code. {@code tested} is that of the test of the fence devices. */
-  int finish(int tested) throws SetupFailure {
+  /** A failed test of a server's fence devices. */
+  record FailedFenceTest(String server, int exitCode) {}
+
+  /** Returns the exit code. */
+  int finish(Optional<FailedFenceTest> failedTest) throws SetupFailure {
     if (definitions().backup().isEmpty()) {
       attempt(this::backups);
     }
@@ -77,9 +79,9 @@ final class VmProtection {
     if (!hasLogin()) {
       attempt(this::consoleLogin);
     }
-    summarize(tested == ExitCode.OK);
-    if (tested != ExitCode.OK) {
-      return tested;
+    summarize(failedTest);
+    if (failedTest.isPresent()) {
+      return failedTest.get().exitCode();
     }
     // This is last, because the drill powers off this server too.
     if (definitions().servers().size() == 2
@@ -175,7 +177,8 @@ final class VmProtection {
     }
   }
 
-  private void summarize(boolean passed) {
+  private void summarize(Optional<FailedFenceTest> failedTest) {
+    boolean passed = failedTest.isEmpty();
     Definitions definitions = definitions();
     List<String> missing =
         Stream.of(
@@ -198,17 +201,10 @@ final class VmProtection {
     } else {
       warn(
           "A check of the cluster has failed, so a failover may not work",
-          "fix the cause shown above; then run: hactl fence test " + peer() + " --power-cycle");
+          "fix the cause shown above; then run: hactl fence test "
+              + failedTest.orElseThrow().server()
+              + " --power-cycle");
     }
-  }
-
-  /** The server whose power the setup offers to cycle. */
-  private NodeName peer() {
-    NodeName here = new Session(context).status().answeredBy();
-    return definitions().servers().stream()
-        .filter(node -> !node.equals(here))
-        .findFirst()
-        .orElse(here);
   }
 
   private void warn(String cause, String remedy) {

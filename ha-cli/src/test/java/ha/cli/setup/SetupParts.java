@@ -1,8 +1,11 @@
 package ha.cli.setup;
 
 import ha.cli.Context;
+import ha.cli.ExitCode;
 import ha.cli.Session;
+import ha.cli.setup.VmProtection.FailedFenceTest;
 import ha.setup.ClusterYaml;
+import ha.setup.NasTieBreaker;
 import ha.setup.SetupFailure;
 import ha.setup.SetupQuestions;
 import java.util.Optional;
@@ -19,22 +22,34 @@ public final class SetupParts {
   }
 
   public void armWatchdogs() throws SetupFailure {
-    new TieBreakerSetup(
-            context,
-            new TerminalDialogue(context),
-            new RunningCluster(context, new Session(context)),
-            fencing.allowsSoftdog())
-        .armWatchdogs();
+    tieBreaker().armWatchdogs();
+  }
+
+  public void useNas(NasTieBreaker nas) throws SetupFailure {
+    tieBreaker().useNas(nas);
+  }
+
+  private TieBreakerSetup tieBreaker() {
+    return new TieBreakerSetup(
+        context,
+        new TerminalDialogue(context),
+        new RunningCluster(context, new Session(context)),
+        fencing.allowsSoftdog());
+  }
+
+  public void printCommand(String text) {
+    new TerminalDialogue(context).command(text);
   }
 
   public void change(ClusterYaml.YamlEditor editor) throws SetupFailure {
     new RunningCluster(context, new Session(context)).change("test", editor);
   }
 
-  public int finish(int tested, String answers) throws SetupFailure {
+  public int finish(Optional<String> failedServer, String answers) throws SetupFailure {
     SetupQuestions questions =
         SetupQuestions.answered("hactl init", new TerminalDialogue(context), "answers", answers);
-    return new VmProtection(context, questions, Optional.empty()).finish(tested);
+    return new VmProtection(context, questions, Optional.empty())
+        .finish(failedServer.map(server -> new FailedFenceTest(server, ExitCode.FAILED)));
   }
 
   public void checkFencingOf(String server) throws SetupFailure {
