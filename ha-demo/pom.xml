@@ -15,5 +15,6 @@
     <dependency><groupId>ha</groupId><artifactId>ha-fencing</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-daemon</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-picocli</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ScopeType;
 
 /** Options that every command takes. */
-final class GlobalOptions {
+public final class GlobalOptions {
   private final OptionSpec help =
       OptionSpec.builder("-h", "--help")
           .usageHelp(true)

@@ -11,6 +11,7 @@ import ha.cli.Context;
 import ha.cli.Hactl;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.job.Job;
 import ha.model.outage.Outage;
 import ha.model.snapshot.Standing;
 import java.io.ByteArrayInputStream;
@@ -158,13 +159,12 @@ final class DemoCluster implements AutoCloseable {
         context.surroundings());
   }
 
-  /** False also if the node does not answer. */
-  boolean hasOnlyEndedJobs(NodeName asked) {
+  /** Empty if the node does not answer. */
+  Optional<List<Job>> jobs(NodeName asked) {
     return new ApiClient(directory.socket(asked), CALL)
         .call(Endpoints.JOBS, new Queries.All())
         .done()
-        .filter(list -> list.jobs().stream().noneMatch(job -> job.state().isActive()))
-        .isPresent();
+        .map(list -> list.jobs());
   }
 
   /** The first outage of a service since a moment, once it has ended. */

@@ -11,6 +11,8 @@ import ha.demo.servers.RecordAuditResult;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Turns;
+import ha.model.job.Job;
+import ha.model.job.JobState;
 import ha.model.outage.Outage;
 import ha.model.system.FileTree;
 import java.io.ByteArrayOutputStream;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * {@code hactl demo vms}: creates VMs, migrates one, cuts a server's power, and checks the data.
@@ -68,6 +71,12 @@ final class VmDemo {
 
   /** Returns true if every step has worked, no record was lost, and no VM ran twice. */
   static boolean run(Context context, boolean keep) throws IOException, InterruptedException {
+    return run(context, keep, _ -> {});
+  }
+
+  /** {@code prepare} can change the simulated servers before they boot. */
+  static boolean run(Context context, boolean keep, Consumer<DemoServers> prepare)
+      throws IOException, InterruptedException {
     Instant began = Instant.now();
     DemoPlan plan;
     try {
@@ -87,6 +96,7 @@ final class VmDemo {
         DemoCluster cluster =
             new DemoCluster(plan, directory, DemoDaemon::command, servers::setPower)) {
       Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(cluster::close));
+      prepare.accept(servers);
       VmDemo demo = new VmDemo(context, cluster, servers, began);
       passed = demo.play();
       if (keep) {
@@ -140,11 +150,23 @@ final class VmDemo {
           "vm create %s --image %s --disk 2G --start-on %s --no-wait"
               .formatted(vm, DemoServers.IMAGE, firstServer(vm)));
     }
+    cluster.await(
+        "the jobs have ended",
+        TIMEOUT,
+        _ ->
+            cluster
+                .jobs(ALICE)
+                .filter(jobs -> jobs.stream().noneMatch(job -> job.state().isActive()))
+                .isPresent());
+    for (Job job : cluster.jobs(ALICE).orElseThrow(() -> new DemoFailed("alice does not answer"))) {
+      if (job.state() != JobState.DONE) {
+        hactl("jobs wait " + job.id()); // Prints the job's error, and fails.
+      }
+    }
     for (ResourceId vm : VMS) {
       awaitWrites(vm, firstServer(vm));
       event(vm + " runs on " + firstServer(vm) + ", and both servers have a replica of its disk");
     }
-    cluster.await("the jobs have ended", TIMEOUT, _ -> cluster.hasOnlyEndedJobs(ALICE));
   }
 
   private static NodeName firstServer(ResourceId vm) {

@@ -100,6 +100,11 @@ public final class DemoServers implements AutoCloseable {
     }
   }
 
+  /** The tools and files of a server. */
+  public SimulatedHost host(NodeName node) {
+    return server(node).host;
+  }
+
   /** The number of records that a guest has written so far. */
   public synchronized long written(String vm) {
     return guests.values().stream()
