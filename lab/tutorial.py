@@ -222,6 +222,8 @@ class Lab:
     """Returns what to type at a password prompt on a host."""
     placeholders: Sequence[str] = ()
     """Words such as CODE, which take their value from one command's output and are replaced in later commands."""
+    finished: Callable[[str, str], None] = lambda _host, _output: None
+    """Receives the host and the output of each command that has exited."""
 
 
 class _Run:
@@ -282,6 +284,7 @@ class _Run:
                     self.values |= compare(command.expected, lines, self.lab.placeholders)
                     return
         self.terminals.remove(terminal)
+        self.lab.finished(command.host, terminal.output())
         _check_status(terminal)
         self.values |= compare(command.expected, terminal.output(), self.lab.placeholders)
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import tutorial
 
 from nslab.system import run as run_program
-from stack import failure_setups, layout, stock, vm_tutorial
+from stack import failure_setups, installer_network, layout, stock, vm_tutorial, wire_bridges
 from stack.failure_setups import EXPORT
 from stack.lab import EMULATION
 from stack.machine import LabError, Machine
@@ -62,7 +62,8 @@ def download_packages(build: Path) -> None:
         shutil.copy(file, HOST_PACKAGES)
 
 
-def boot_site(lab: StockLab) -> None:
+def boot_site(lab: StockLab, with_dhcp: bool = False) -> None:
+    """With DHCP, the servers have no bridge, and only the name server knows the mail server."""
     certificate, key = layout.LAB / "mail.crt", layout.LAB / "mail.key"
     subject = ("-subj", f"/CN={MAIL_SERVER}", "-addext", f"subjectAltName=DNS:{MAIL_SERVER}")
     request = ("req", "-x509", "-newkey", "rsa:2048", "-noenc", "-days", "30")
@@ -70,15 +71,18 @@ def boot_site(lab: StockLab) -> None:
 
     def install(node: StockMachine) -> None:
         public_key = Path(f"{layout.NODE_KEY}.pub").read_text()
+        network = installer_network.INSTALL if with_dhcp else f"echo '{NAS} {MAIL_SERVER}' >>/etc/hosts"
         # The host image has libvirt-guests disabled, unlike a new installation.
         node.add_packages(
             HOST_PACKAGES,
             f"""systemctl enable libvirt-guests
-            echo '{NAS} {MAIL_SERVER}' >>/etc/hosts
+            {network}
             echo '{certificate.read_text()}' >/usr/local/share/ca-certificates/lab.crt; update-ca-certificates
             install -d -m 700 ~root/.ssh; echo '{public_key}' >~root/.ssh/authorized_keys""",
         )
 
+    if with_dhcp:
+        wire_bridges.request_router({MAIL_SERVER: NAS})
     lab.boot_fresh_hosts(before_boot=install)
     lab.witness.fresh_disks()
     lab.witness.add_packages(
@@ -107,11 +111,19 @@ def follow_installation(lab: StockLab) -> None:
     def password(_: str) -> str:
         return str(layout.BMC_PASSWORD)
 
-    def allow_slow_hosts(_: list[str]) -> None:
-        vm_tutorial.set_timing(lab, ", ".join(EMULATION))
+    outputs: dict[str, str] = {}
+
+    def act(words: list[str]) -> None:
+        match words:
+            case ["allow-slow-hosts"]:
+                vm_tutorial.set_timing(lab, ", ".join(EMULATION))
+            case ["paste-and-reboot", host]:
+                installer_network.follow_advice(lab, lab.nodes[host], outputs[host])
+            case _:
+                raise LabError(f"unknown action: {' '.join(words)}")
 
     try:
-        tutorial.run(page, tutorial.Lab(terminal, allow_slow_hosts, password, ["CODE"]))
+        tutorial.run(page, tutorial.Lab(terminal, act, password, ["CODE"], outputs.__setitem__))
     except tutorial.TutorialError as error:
         raise LabError(str(error)) from None
 
@@ -124,10 +136,11 @@ def require_mail(run: Run, nas: Machine, text: str) -> None:
 def owner_guide(run: Run) -> None:
     """The owner's guide: from blank hosts to a VM with a tie-breaker, a tested backup and a received mail."""
     lab = run.lab
-    boot_site(lab)
+    boot_site(lab, with_dhcp=True)
     follow_installation(lab)
     for node in lab.each():
         require_mail(run, lab.witness, f"test alert from {node.name}")
+        installer_network.check(node)
         node.must("! systemctl is-enabled libvirt-guests && lvmconfig devices/global_filter | grep drbd")
     vm_tutorial.follow_first_vm(run, with_backups=True)
     require_mail(run, lab.witness, "bob.*fenced")

@@ -4,11 +4,13 @@ As a process (python3 -m stack.wire_bridges), it logs the records that the guest
 """
 
 import ctypes
+import json
 import os
 import select
 import socket
 import struct
 import subprocess
+import threading
 import time
 
 from nslab.system import run
@@ -18,6 +20,8 @@ from stack.wire import RECORDS
 
 LINKS = ("office", "direct")
 CLIENT = "10.0.0.254"  # the lab's own address in the office network
+DOMAIN = "example.com"
+NEXT_ZONE = layout.RUN / "dns.next"
 CLONE_NEWNET = 0x40000000
 ETH_P_ALL = 3
 SO_ATTACH_FILTER = 26
@@ -77,12 +81,47 @@ def set_bmc(node: str, reachable: bool) -> None:
     run("ip", "address", "replace" if reachable else "del", f"{bmc_address(node)}/32", "dev", "office", check=reachable)
 
 
+def office_mac(node: str) -> str:
+    return f"02:00:00:00:00:0{layout.number(node)}"
+
+
+def request_router(names: dict[str, str]) -> None:
+    """Gives the next network a default route, a name server with these names, and DHCP reservations for the hosts."""
+    NEXT_ZONE.write_text(json.dumps(names))
+
+
+def serve_names(port: socket.socket, names: dict[str, str]) -> None:
+    """Answers DNS queries for IPv4 addresses (RFC 1035, section 4.1)."""
+    known = {b"".join(bytes([len(part)]) + part.encode() for part in name.split(".")): name for name in names}
+    while True:
+        query, client = port.recvfrom(512)
+        name, _, rest = query[12:].partition(b"\0")
+        record = b""
+        if name in known and rest[:2] == b"\0\1":
+            record = struct.pack("!HHHIH", 0xC00C, 1, 1, 60, 4) + socket.inet_aton(names[known[name]])
+        header = struct.pack("!5H", 0x8580 if name in known else 0x8583, 1, bool(record), 0, 0)
+        port.sendto(query[:2] + header + name + b"\0" + rest[:4] + record, client)
+
+
+def start_router() -> str:
+    """Returns the additional settings of the DHCP server."""
+    if not NEXT_ZONE.exists():
+        return ""
+    names = json.loads(NEXT_ZONE.read_text())
+    NEXT_ZONE.unlink()
+    port = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+    port.bind((CLIENT, 53))
+    threading.Thread(target=serve_names, args=(port, names), daemon=True).start()
+    leases = "".join(f"static_lease {office_mac(node)} 10.0.0.{layout.number(node)}\n" for node in layout.NODES)
+    return f"option router {CLIENT}\noption dns {CLIENT}\noption domain {DOMAIN}\n{leases}"
+
+
 def start_dhcp() -> None:
     leases, settings = layout.RUN / "dhcp.leases", layout.RUN / "dhcp.conf"
     leases.write_text("")
     settings.write_text(
         "interface office\nstart 10.0.0.100\nend 10.0.0.199\nmax_leases 100\noption subnet 255.255.0.0\n"
-        f"lease_file {leases}\npidfile {layout.RUN}/dhcp.pid\n"
+        f"lease_file {leases}\npidfile {layout.RUN}/dhcp.pid\n{start_router()}"
     )
     subprocess.Popen(["setpriv", "--pdeathsig", "KILL", "busybox", "udhcpd", "-f", settings])
 
