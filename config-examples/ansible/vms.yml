@@ -9,6 +9,8 @@
     image_files: [debian.qcow2]
     # hactl refuses a file that omits an existing VM, unless the VM is listed here.
     removed_vms: []
+    # The same applies to other losses, such as a removed disk. The refusal names each one.
+    allowed_losses: []
 
   tasks:
     - name: Copy the disk images
@@ -24,6 +26,7 @@
           hactl apply - --yes --strict --output json --reason Ansible
           {{ '--dry-run' if ansible_check_mode else '' }}
           {{ removed_vms | map('regex_replace', '^', '--remove-vm=') | join(' ') }}
+          {{ allowed_losses | map('regex_replace', '^', '--allow-loss=') | join(' ') }}
         stdin: "{{ lookup('ansible.builtin.file', config_file) }}"
       # In check mode, hactl makes its own dry run.
       check_mode: false

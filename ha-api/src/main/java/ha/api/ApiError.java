@@ -1,5 +1,6 @@
 package ha.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.message.Code;
 import ha.model.message.Coded;
 import ha.model.message.Fix;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param remedy the text of {@code fixes}
  * @param code absent in the answers of older daemons
  * @param fixes alternatives, the best one first
+ * @param losses for the code {@code loss-not-allowed}: the losses that the request does not permit
  */
 public record ApiError(
     Kind kind,
@@ -24,9 +26,22 @@ public record ApiError(
     String expected,
     String remedy,
     Optional<Code> code,
-    List<Fix> fixes) {
+    List<Fix> fixes,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ConfigLoss> losses) {
   public ApiError {
     fixes = List.copyOf(fixes);
+    losses = List.copyOf(losses);
+  }
+
+  public ApiError(
+      Kind kind,
+      String message,
+      String where,
+      String expected,
+      String remedy,
+      Optional<Code> code,
+      List<Fix> fixes) {
+    this(kind, message, where, expected, remedy, code, fixes, List.of());
   }
 
   /** The category of an error. It determines the HTTP status and the exit code of {@code hactl}. */
@@ -85,12 +100,16 @@ public record ApiError(
 
   /** Returns a copy with the error's location and the expected value. Either may be empty. */
   public ApiError at(String place, String valid) {
-    return new ApiError(kind, message, place, valid, remedy, code, fixes);
+    return new ApiError(kind, message, place, valid, remedy, code, fixes, losses);
   }
 
   /** The same error, passed on with another message. */
   public ApiError withMessage(String other) {
-    return new ApiError(kind, other, where, expected, remedy, code, fixes);
+    return new ApiError(kind, other, where, expected, remedy, code, fixes, losses);
+  }
+
+  ApiError withLosses(List<ConfigLoss> refused) {
+    return new ApiError(kind, message, where, expected, remedy, code, fixes, refused);
   }
 
   public boolean is(Coded other) {

@@ -14,7 +14,9 @@ import java.util.Optional;
  * @param base the expected current revision; a mismatch gives {@link ApiError.Kind#CONFLICT}.
  *     Absent to skip this check.
  * @param reason the reason that the user gave
- * @param removeVms the VMs of the section {@code vms} that the file may omit
+ * @param removeVms the VMs that the file may omit
+ * @param allowLoss the names of the other losses that the file may cause, from {@link
+ *     ApplyAnswer#losses}
  */
 public record ApplyRequest(
     String file,
@@ -22,16 +24,26 @@ public record ApplyRequest(
     boolean dryRun,
     Optional<Long> base,
     String reason,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ResourceId> removeVms) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ResourceId> removeVms,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> allowLoss) {
   /** The {@code file} of a change to a resource that the user named, as in {@code vm remove}. */
   public static final String EDITED = "<edited>";
 
   public ApplyRequest {
     removeVms = List.copyOf(removeVms);
+    allowLoss = List.copyOf(allowLoss);
   }
 
   public ApplyRequest(
       String file, String yaml, boolean dryRun, Optional<Long> base, String reason) {
-    this(file, yaml, dryRun, base, reason, List.of());
+    this(file, yaml, dryRun, base, reason, List.of(), List.of());
+  }
+
+  public ApplyRequest asDryRun() {
+    return new ApplyRequest(file, yaml, true, base, reason, removeVms, allowLoss);
+  }
+
+  public ApplyRequest withYaml(String text) {
+    return new ApplyRequest(file, text, dryRun, base, reason, removeVms, allowLoss);
   }
 }

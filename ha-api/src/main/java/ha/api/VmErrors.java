@@ -1,13 +1,10 @@
 package ha.api;
 
-import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.message.Fix;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The errors about VMs that both the daemon and {@code hactl} report. */
 public final class VmErrors {
@@ -54,17 +51,5 @@ public final class VmErrors {
 
   public static ApiError invalidChange(ResourceId name, String reason) {
     return ApiError.of(VolumeError.VM_CHANGE_INVALID, "VM " + name + ": " + reason);
-  }
-
-  public static ApiError omitted(List<ResourceId> vms) {
-    return ApiError.of(
-        VolumeError.VM_REMOVAL_NOT_ALLOWED,
-        "this configuration omits "
-            + Phrases.all(vms)
-            + " from the section 'vms'; nothing was changed",
-        Fix.hactl("config", "show").after("to keep a VM, copy its entry from the output of"),
-        Fix.advice(
-            "to shut it down and remove it, keeping its data, add --remove-vm "
-                + vms.stream().map(ResourceId::value).collect(Collectors.joining(","))));
   }
 }

@@ -45,8 +45,7 @@ public enum VolumeError implements RefusalCode {
   VM_SOURCE_UNUSABLE(Kind.REFUSED),
   VM_UNSUPPORTED(Kind.REFUSED),
   VM_BUSY(Kind.REFUSED),
-  VM_CHANGE_INVALID(Kind.INVALID),
-  VM_REMOVAL_NOT_ALLOWED(Kind.REFUSED);
+  VM_CHANGE_INVALID(Kind.INVALID);
 
   private final Kind kind;
 

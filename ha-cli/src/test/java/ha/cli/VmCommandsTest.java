@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.ClusterStatus;
+import ha.api.ConfigLoss;
+import ha.api.ConfigLoss.LossKind;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.PlanSummary;
@@ -413,8 +415,11 @@ class VmCommandsTest extends CommandTest {
                     Optional.of(13L).filter(_ -> !request.dryRun()),
                     Optional.of("7.41"),
                     List.of(new ApplyAnswer.VmPreview(web, List.of("create the VM"), true)),
-                    request.removeVms().isEmpty() ? List.of(new ResourceId("old")) : List.of()));
-    assertThat(run().hactl("apply", file, "--yes").err()).contains("vm-removal-not-allowed");
+                    request.removeVms().isEmpty()
+                        ? List.of(new ConfigLoss(LossKind.VM, "old", "old is removed"))
+                        : List.of()));
+    assertThat(run().hactl("apply", file, "--yes").err())
+        .contains("loss-not-allowed", "--remove-vm old");
     assertThat(commits()).isEmpty();
 
     assertThat(run().hactl("apply", file, "--remove-vm", "old").out())

@@ -11,6 +11,7 @@ import { codeTag } from "./offer.js";
 import { answered, nothing, refused } from "./panel.js";
 import { signed } from "./signs.js";
 
+/** @typedef {NonNullable<Answers["config/apply"]["losses"]>[number]} ConfigLoss */
 /** @typedef {{ base: number, original: string, yaml: string }} Draft */
 /** @typedef {{ title: string, file: string, yaml: string, base: number, reason: string }} Change */
 
@@ -122,24 +123,21 @@ export function Review({ change, showLine, onApplied }) {
   const [reason, setReason] = useState("");
   const [sent, setSent] = useState(/** @type {boolean | Error} */ (false));
   const form = useRef(/** @type {HTMLElement | null} */ (null));
-  const [typed, setTyped] = useState("");
+  const [typed, setTyped] = useState(/** @type {Record<string, string>} */ ({}));
   const { file, yaml, base } = change;
-  const send = (
-    /** @type {boolean} */ dryRun,
-    /** @type {string[] | undefined} */ removeVms = undefined,
-  ) =>
+  const send = (/** @type {boolean} */ dryRun, /** @type {object} */ more = {}) =>
     post("config/apply", {
       file,
       yaml,
       base,
       dryRun,
-      removeVms,
       reason: [change.reason, reason].filter(Boolean).join(": "),
+      ...more,
     });
   const preview = useAnswer(() => send(true));
   const { answer } = preview;
-  const omitted = answer?.omittedVms?.join(", ");
-  const confirmed = !omitted || typed === omitted;
+  const losses = answer?.diff && !firstError(answer) ? (answer.losses ?? [UNCHECKED]) : [];
+  const confirmed = losses.every((loss) => typed[keyOf(loss)]?.trim() === loss.name);
   const ready =
     answer?.diff && !firstError(answer) && confirmed && sent !== true && !silentSince.value;
   const onSubmit = async (/** @type {Event} */ event) => {
@@ -152,7 +150,12 @@ export function Review({ change, showLine, onApplied }) {
       return setSent(/** @type {Error} */ (refusal));
     }
     if (!form.current) return; // The user canceled during the validation.
-    send(false, answer.omittedVms).then(
+    send(false, {
+      // A leader of an older version may have taken over, and would keep nothing in a rollback.
+      yaml: answer.kept?.yaml ?? yaml,
+      removeVms: losses.filter((loss) => loss.kind === "VM").map((loss) => loss.name),
+      allowLoss: losses.filter((loss) => loss.kind !== "VM").map((loss) => loss.name),
+    }).then(
       (result) => {
         const error = firstError(result);
         if (error) setSent(new Error(error.message));
@@ -170,7 +173,9 @@ export function Review({ change, showLine, onApplied }) {
       "div.preview",
       { "aria-live": "polite", tabIndex: 0, role: "group", "aria-label": "Effect" },
       answered(preview, (result) => [
-        result.findings.map((one) => finding(one, showLine)),
+        result.findings
+          .filter((one) => one.code !== "loss-not-allowed")
+          .map((one) => finding(one, showLine)),
         !firstError(result) &&
           (result.diff
             ? [effect(result.plan), result.vms?.map(vmChanges), diff(result.diff)]
@@ -178,12 +183,14 @@ export function Review({ change, showLine, onApplied }) {
       ]),
     ),
     field("Reason, for the history (optional)", reason, setReason),
-    omitted &&
+    losses.length > 0 && el("p.grave", "This change loses data or ends a protection."),
+    losses.map((loss) =>
       field(
-        ["To shut down and remove the omitted VMs, type ", el("strong", omitted)],
-        typed,
-        setTyped,
+        [`${capital(loss.text)}. To accept this, type `, el("strong", loss.name)],
+        typed[keyOf(loss)] ?? "",
+        (text) => setTyped((all) => ({ ...all, [keyOf(loss)]: text })),
       ),
+    ),
     el("div", { role: "alert" }, sent instanceof Error && refused(sent)),
     el(
       "div.buttons",
@@ -192,6 +199,18 @@ export function Review({ change, showLine, onApplied }) {
     ),
   );
 }
+
+/** A leader of version 1.2.0 lists no losses. @type {ConfigLoss} */
+const UNCHECKED = {
+  kind: "UNCHECKED",
+  name: "unchecked",
+  text:
+    "the leader runs an older version, which does not check for losses, and whose rollback also " +
+    "restores the former backup settings, alert recipients and roles",
+};
+
+/** A VM can have the name of another loss. @param {ConfigLoss} loss */
+const keyOf = ({ kind, name }) => `${kind} ${name}`;
 
 /** Lets the hypervisors check a VM. @param {string} name @param {string} yaml */
 const validateVm = (name, yaml) =>

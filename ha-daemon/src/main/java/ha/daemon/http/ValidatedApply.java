@@ -35,15 +35,7 @@ record ValidatedApply(Function<ApiCall, CompletableFuture<ApiReply>> loop, Defin
     if (request.dryRun() || !changesAny(guests, request)) {
       return loop.apply(call);
     }
-    String dryRun =
-        Json.text(
-            new ApplyRequest(
-                request.file(),
-                request.yaml(),
-                true,
-                request.base(),
-                request.reason(),
-                request.removeVms()));
+    String dryRun = Json.text(request.asDryRun());
     return loop.apply(call.withBody(dryRun))
         .thenComposeAsync(
             reply ->

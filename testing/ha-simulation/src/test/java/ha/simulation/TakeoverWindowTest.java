@@ -215,7 +215,7 @@ final class TakeoverWindowTest {
       scene.call(
           scene.idle,
           Endpoints.APPLY,
-          Json.text(new ApplyRequest("test", yaml, false, Optional.empty(), "", List.of())));
+          Json.text(new ApplyRequest("test", yaml, false, Optional.empty(), "")));
       scene.pass(5);
       assertThat(scene.idle.machine().instance("job").isUp()).isTrue();
 

@@ -139,7 +139,7 @@ final class VmJobsTest {
     ScriptedCluster cluster = prepared(VmTask.REMOVE, 1);
     String with = cluster.record().revision().orElseThrow().yaml();
     String without = with.substring(0, with.indexOf("vms:"));
-    assertThat(apply(cluster, without).body()).contains("vm-removal-not-allowed");
+    assertThat(apply(cluster, without).body()).contains("loss-not-allowed");
     assertThat(apply(cluster, with + "    hypervisor: xen\n").body())
         .contains("was created for kvm");
 
@@ -176,7 +176,8 @@ final class VmJobsTest {
   static ApiReply apply(ScriptedCluster cluster, String yaml, ResourceId... removed) {
     return cluster.ask(
         Endpoints.APPLY,
-        new ApplyRequest("ha.yaml", yaml, false, Optional.empty(), "", List.of(removed)));
+        new ApplyRequest(
+            "ha.yaml", yaml, false, Optional.empty(), "", List.of(removed), List.of()));
   }
 
   private static VolumeRequest request(VmTask task, ScriptedCluster cluster) {

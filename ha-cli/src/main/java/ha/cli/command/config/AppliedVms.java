@@ -70,7 +70,8 @@ record AppliedVms(Context context, RequestOptions options, JobStarter jobs) {
         dry.revision(),
         dry.cursor(),
         vms,
-        dry.omittedVms());
+        dry.losses(),
+        dry.kept());
   }
 
   static void show(Page page, ApplyAnswer answer) {

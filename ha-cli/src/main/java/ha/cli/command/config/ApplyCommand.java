@@ -32,7 +32,7 @@ public final class ApplyCommand implements Callable<Integer> {
   private @Nullable Long base;
 
   @Mixin private final PreviewOptions preview = new PreviewOptions();
-  @Mixin private final RemovalOptions removals = new RemovalOptions();
+  @Mixin private final LossOptions losses = new LossOptions();
 
   public ApplyCommand(Context context) {
     this.context = context;
@@ -42,7 +42,7 @@ public final class ApplyCommand implements Callable<Integer> {
   public Integer call() {
     DefinitionsFile file = DefinitionsFile.read(name, context);
     return new ApplyRunner(context, options, preview, Optional.ofNullable(base))
-        .allowing(removals)
+        .allowing(losses)
         .run(file, options.reason());
   }
 }

@@ -3,12 +3,13 @@ package ha.cli.command.config;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.ClusterStatus;
+import ha.api.ConfigLoss;
+import ha.api.ConfigLoss.LossKind;
 import ha.api.Endpoints;
 import ha.api.PlanSummary;
 import ha.api.PlanSummary.Step;
 import ha.api.RequestError;
 import ha.api.ResourceStatus;
-import ha.api.VmErrors;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -49,6 +50,9 @@ import java.util.stream.Stream;
 final class ApplyRunner {
   private static final String PASSWORD_FILE = "password-file";
 
+  /** The value of {@code --allow-loss} that accepts a leader which finds no losses. */
+  private static final String UNCHECKED = "unchecked";
+
   private final Context context;
   private final RequestOptions options;
   private final PreviewOptions preview;
@@ -56,6 +60,7 @@ final class ApplyRunner {
   private final RequestRunner runner;
   private final AppliedVms vms;
   private final List<ResourceId> removeVms = new ArrayList<>();
+  private final List<String> allowLoss = new ArrayList<>();
 
   /**
    * @param base the revision that the file was made from, if known; the daemon refuses the file if
@@ -72,25 +77,56 @@ final class ApplyRunner {
         new AppliedVms(context, options, new JobStarter(context, JobOptions.of(options, preview)));
   }
 
-  ApplyRunner allowing(RemovalOptions removals) {
-    return allowing(removals.vms);
+  ApplyRunner allowing(LossOptions losses) {
+    return allowing(losses.vms, losses.names);
   }
 
-  ApplyRunner allowing(List<ResourceId> removed) {
-    removeVms.addAll(removed);
+  ApplyRunner allowing(List<ResourceId> removedVms, List<String> losses) {
+    removeVms.addAll(removedVms);
+    allowLoss.addAll(losses);
+    return this;
+  }
+
+  ApplyRunner allowing(List<ConfigLoss> losses) {
+    for (ConfigLoss loss : losses) {
+      if (loss.kind() == LossKind.VM) {
+        removeVms.add(new ResourceId(loss.name()));
+      } else {
+        allowLoss.add(loss.name());
+      }
+    }
     return this;
   }
 
   /** Validates the file and plans its effects; changes nothing. */
   ApplyAnswer dryRun(DefinitionsFile file) {
     ApplyAnswer dry = preview(file);
-    if (!dry.omittedVms().isEmpty()) {
-      throw new CommandFailure(VmErrors.omitted(dry.omittedVms()));
+    if (dry.valid() && !dry.diff().isEmpty()) {
+      requireNoLoss(file, dry);
     }
     return dry.valid() && !dry.diff().isEmpty()
         ? vms.checked(
             file, dry.with(OfflineCheck.of(file).parameterWarnings(dry.findings()), dry.plan()))
         : dry;
+  }
+
+  /** An edit by one of our commands changes only what the command names, so it needs no check. */
+  private void requireNoLoss(DefinitionsFile file, ApplyAnswer dry) {
+    List<ConfigLoss> losses = dry.losses().orElse(List.of());
+    if (!losses.isEmpty()) {
+      throw new CommandFailure(ConfigLoss.refusal(losses));
+    }
+    if (dry.losses().isEmpty()
+        && !file.label().equals(ApplyRequest.EDITED)
+        && !allowLoss.contains(UNCHECKED)) {
+      throw new CommandFailure(
+          RequestError.UPGRADE_REQUIRED,
+          "nothing was changed, because the leader runs an older version: it accepts a"
+              + " configuration that loses data or ends a protection, and its rollback also"
+              + " restores 'backup', 'alerts' and 'access'",
+          Fix.hactl("upgrade").after("finish the upgrade with"),
+          Fix.advice("review the diff yourself, and add --allow-loss " + UNCHECKED));
+    }
   }
 
   /** As {@link #dryRun}, without the checks against the agents of this host. */
@@ -100,13 +136,17 @@ final class ApplyRunner {
 
   private ApplyAnswer send(DefinitionsFile file, boolean dry, Optional<Long> from, String reason) {
     ApplyRequest request =
-        new ApplyRequest(file.label(), file.text(), dry, from, reason, removeVms);
+        new ApplyRequest(file.label(), file.text(), dry, from, reason, removeVms, allowLoss);
     return runner.session().ask(Endpoints.APPLY, request);
   }
 
   /** Applies the file, or only previews it. Asks only before an interruption or a risk. */
   int run(DefinitionsFile file, String reason) {
-    return run(file, dryRun(file), reason, false, () -> {});
+    ApplyAnswer dry = dryRun(file);
+    // A leader of an older version may take over before the commit, and would keep nothing.
+    DefinitionsFile previewed =
+        dry.kept().map(kept -> new DefinitionsFile(file.label(), kept.yaml())).orElse(file);
+    return run(previewed, dry, reason, false, () -> {});
   }
 
   /**
@@ -175,9 +215,10 @@ final class ApplyRunner {
     if (!failedVms.isEmpty()) {
       return finish(done.revision().orElseThrow(), failedVms, done.cursor().orElse(""));
     }
-    String text = "revision " + done.revision().orElseThrow() + " is active";
-    String accepted =
-        options.waits() ? "revision " + done.revision().orElseThrow() + " is accepted" : text;
+    String revision = "revision " + done.revision().orElseThrow();
+    String text =
+        revision + " is active" + dry.kept().map(kept -> " (" + kept.text() + ")").orElse("");
+    String accepted = options.waits() ? revision + " is accepted" : text;
     return done.cursor()
         .map(cursor ->
             runner.follow(cursor, accepted, migrations, status -> verdict(excused, status, text)))

@@ -124,7 +124,12 @@ public record ConfigCommands(Context context) {
   }
 
   /** {@code hactl config rollback}. */
-  @Command(name = "rollback", description = "Apply an earlier revision again, as a new revision.")
+  @Command(
+      name = "rollback",
+      description = {
+        "Apply an earlier revision again, as a new revision.",
+        "Keeps the current sections 'backup' and 'alerts', and restores no role that was withdrawn."
+      })
   private final class Rollback implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
@@ -134,14 +139,14 @@ public record ConfigCommands(Context context) {
     private long revision;
 
     @Mixin private final PreviewOptions preview = new PreviewOptions();
-    @Mixin private final RemovalOptions removals = new RemovalOptions();
+    @Mixin private final LossOptions losses = new LossOptions();
 
     @Override
     public Integer call() {
       Revision found = new Session(context).revision(Optional.of(revision));
       DefinitionsFile file = new DefinitionsFile(Revision.label(revision), found.yaml());
       ApplyRunner runner =
-          new ApplyRunner(context, options, preview, Optional.empty()).allowing(removals);
+          new ApplyRunner(context, options, preview, Optional.empty()).allowing(losses);
       String back = "rollback to revision " + revision;
       String reason = options.reason().isEmpty() ? back : back + ": " + options.reason();
       return runner.run(file, reason);

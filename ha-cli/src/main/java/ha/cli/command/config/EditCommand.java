@@ -39,7 +39,7 @@ final class EditCommand implements Callable<Integer> {
   private final Context context;
   @Mixin private final RequestOptions options = new RequestOptions();
   @Mixin private final PreviewOptions preview = new PreviewOptions();
-  @Mixin private final RemovalOptions removals = new RemovalOptions();
+  @Mixin private final LossOptions losses = new LossOptions();
 
   EditCommand(Context context) {
     this.context = context;
@@ -50,8 +50,7 @@ final class EditCommand implements Callable<Integer> {
     // The daemon returns the text as it was applied. Only reports mask secrets.
     Revision current = new Session(context).revision(Optional.empty());
     ApplyRunner runner =
-        new ApplyRunner(context, options, preview, Optional.of(current.number()))
-            .allowing(removals);
+        new ApplyRunner(context, options, preview, Optional.of(current.number())).allowing(losses);
     Draft draft = Draft.of(current.yaml(), context);
     String kept = "saved in " + draft.file();
     InterruptNotice notice = new InterruptNotice(context, "Your changes are " + kept);

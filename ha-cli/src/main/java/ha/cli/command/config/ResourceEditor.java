@@ -3,6 +3,8 @@ package ha.cli.command.config;
 import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
+import ha.api.ConfigLoss;
+import ha.api.ConfigLoss.LossKind;
 import ha.api.Endpoints;
 import ha.api.RequestError;
 import ha.api.job.JobMessages.JobAnswer;
@@ -19,6 +21,7 @@ import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 
@@ -42,8 +45,9 @@ public record ResourceEditor(Context context, RequestOptions options, PreviewOpt
     Revision current = new Session(context).revision(Optional.empty());
     ResourceEdits edits = edits(current);
     boolean alwaysAsk = apply(change, edits);
+    List<String> volumes = edits.removed().stream().map(LossKind.VOLUME::lossName).toList();
     return submit(
-        runner(current).allowing(edits.removedVms()),
+        runner(current).allowing(edits.removed(), volumes).allowing(edits.removedVms(), List.of()),
         edits.text(),
         verb + " resource " + name,
         alwaysAsk,
@@ -83,7 +87,10 @@ public record ResourceEditor(Context context, RequestOptions options, PreviewOpt
       String text, ResourceId vm, Optional<JobAnswer> planned, boolean alwaysAsk, IntSupplier job) {
     DefinitionsFile file = new DefinitionsFile(ApplyRequest.EDITED, text);
     ApplyRunner runner = new ApplyRunner(context, options, preview, Optional.empty());
-    ApplyAnswer dry = runner.preview(file);
+    ApplyAnswer first = runner.preview(file);
+    // The job makes this change, and its command names the VM and the disks that it removes.
+    List<ConfigLoss> named = first.losses().orElse(List.of());
+    ApplyAnswer dry = named.isEmpty() ? first : runner.allowing(named).preview(file);
     return runner.review(
         file,
         planned.map(answer -> AppliedVms.withJob(dry, vm, answer)).orElse(dry),

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The changes that {@code hactl resource} makes to the text of a configuration. */
@@ -28,6 +29,7 @@ public final class ResourceEdits {
 
   private final GeneratedResources generated;
   private final List<ResourceId> removedVms = new ArrayList<>();
+  private final List<ResourceId> removed = new ArrayList<>();
   private YamlEdit edit;
 
   ResourceEdits(YamlEdit edit, GeneratedResources generated) {
@@ -35,9 +37,14 @@ public final class ResourceEdits {
     this.edit = edit;
   }
 
-  /** The VMs that have left the section {@code vms}. */
+  /** The VMs that have moved from the section {@code vms} to {@code resources}. */
   List<ResourceId> removedVms() {
     return List.copyOf(removedVms);
+  }
+
+  /** The resources that were removed by name, with their members. */
+  List<ResourceId> removed() {
+    return List.copyOf(removed);
   }
 
   String text() {
@@ -167,9 +174,12 @@ public final class ResourceEdits {
     }
     if (GeneratedResources.isVm(edit, name)) {
       edit = generated.withVolume(edit, name);
-      removedVms.add(new ResourceId(name));
     }
     YamlEdit withoutResource = require(name).removedFrom(edit);
+    Set<String> remaining = ResourceEntry.allNames(withoutResource);
+    ResourceEntry.allNames(edit).stream()
+        .filter(one -> !remaining.contains(one))
+        .forEach(one -> removed.add(new ResourceId(one)));
     edit = ResourceEntry.withoutReferences(edit, withoutResource);
     return !edit.text().equals(withoutResource.text());
   }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ApplyRequest;
+import ha.api.ConfigLoss;
+import ha.api.ConfigLoss.LossKind;
 import ha.api.Endpoints;
 import ha.api.RequestError;
 import ha.api.backup.BackupError;
@@ -255,7 +257,9 @@ final class SetUpBackupCommand implements Callable<Integer> {
             "'" + rule + "' is not a valid value for --keep",
             Fix.advice("use " + Phrases.any(periods) + " with a number, such as daily=14"));
       }
-      settings.put(RETENTION_PREFIX + parts[0], parts[1]);
+      // The name of the loss has the number without a sign or leading zeros.
+      settings.put(
+          RETENTION_PREFIX + parts[0], parts[1].strip().replaceFirst("^\\+?0*(?=\\d)", ""));
     }
   }
 
@@ -289,7 +293,13 @@ final class SetUpBackupCommand implements Callable<Integer> {
     }
     ApplyRequest request =
         new ApplyRequest(
-            ApplyRequest.EDITED, edit.text(), dryRun, Optional.of(current.number()), reason);
+            ApplyRequest.EDITED,
+            edit.text(),
+            dryRun,
+            Optional.of(current.number()),
+            reason,
+            List.of(),
+            namedLosses());
     for (Finding finding : session.ask(Endpoints.APPLY, request).findings()) {
       if (finding.code().equals(Optional.of(FindingCode.CONFIG_SURPRISING_SCHEDULE.code()))) {
         warnings.add(finding.message() + "; " + finding.fix());
@@ -301,6 +311,21 @@ final class SetUpBackupCommand implements Callable<Integer> {
       }
     }
     return YamlReader.definitionsIn(ApplyRequest.EDITED, edit.text()).orElseThrow();
+  }
+
+  /** An option that changes a setting names the loss which that change can cause. */
+  private List<String> namedLosses() {
+    List<String> names = new ArrayList<>();
+    Optional.ofNullable(repository).ifPresent(_ -> names.add(LossKind.REPOSITORY.lossName()));
+    Optional.ofNullable(schedule).ifPresent(_ -> names.add(LossKind.BACKUP_SCHEDULE.lossName()));
+    Optional.ofNullable(checkDays).ifPresent(_ -> names.add(LossKind.REPOSITORY_CHECK.lossName()));
+    Optional.ofNullable(testSchedule).ifPresent(_ -> names.add(LossKind.RESTORE_TEST.lossName()));
+    settings.forEach((key, value) -> {
+      if (key.startsWith(RETENTION_PREFIX)) {
+        names.add(ConfigLoss.retentionName(key, value));
+      }
+    });
+    return names;
   }
 
   /** The daemon reports what it still needs, and a terminal user is then asked for it. */

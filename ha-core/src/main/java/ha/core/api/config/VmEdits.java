@@ -36,11 +36,10 @@ import java.util.stream.Stream;
 /**
  * The changes that a new configuration makes to the section {@code vms}.
  *
- * @param omitted the VMs that it removes without permission
  * @param risks the disks that it takes away from guests, and the VMs from tokens
  */
-record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, List<String> risks) {
-  static final VmEdits NONE = new VmEdits(List.of(), List.of(), List.of());
+record VmEdits(List<ApplyAnswer.VmPreview> previews, List<String> risks) {
+  static final VmEdits NONE = new VmEdits(List.of(), List.of());
 
   /** Refuses a change that no job could carry out. */
   static VmEdits of(ApplyRequest request, Definitions next, ApiView view) throws Refusal {
@@ -54,6 +53,7 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
       VmSpec spec = next.vms().get(name);
       if (spec != null) {
         requireSameVm(name, spec, view);
+        requireNotRenamed(name, spec, before, view);
       }
     }
     requireSameMounts(next, view);
@@ -82,16 +82,6 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
         }
       }
     }
-    List<ResourceId> omitted =
-        edited.stream()
-            .filter(name ->
-                !(named && request.dryRun())
-                    && !next.vms().containsKey(name)
-                    && !request.removeVms().contains(name))
-            .toList();
-    if (!request.dryRun() && !omitted.isEmpty()) {
-      throw new Refusal(VmErrors.omitted(omitted));
-    }
     for (ResourceId name : before.keySet()) {
       if (!next.vms().containsKey(name)) {
         risks.addAll(
@@ -100,7 +90,7 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
                 .lossesOf(name, view.definitions().orElseThrow(), view.record().vms()));
       }
     }
-    return new VmEdits(previews, omitted, risks);
+    return new VmEdits(previews, risks);
   }
 
   /** Adds the effects of jobs, which the scheduler's plan does not contain. */
@@ -188,6 +178,28 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
                               .fileSystem()
                               .map(" with file-system: %s"::formatted)
                               .orElse(""))));
+    }
+  }
+
+  /**
+   * A renamed VM keeps its volume, so a file from before the rename describes a new VM whose volume
+   * cannot be created.
+   */
+  private static void requireNotRenamed(
+      ResourceId name, VmSpec spec, Map<ResourceId, VmSpec> before, ApiView view) throws Refusal {
+    if (before.containsKey(name) || spec.existingVolume().isPresent()) {
+      return;
+    }
+    for (VmRecord other : view.record().vms()) {
+      if (before.containsKey(other.name()) && other.volume().equals(spec.volume(name))) {
+        throw new Refusal(
+            VolumeError.VM_CHANGE_INVALID,
+            "VM %s: its volume %s belongs to the VM %s"
+                .formatted(name, other.volume(), other.name()),
+            Fix.hactl("vm", "rename", other.name(), name)
+                .after("to undo a rename, first stop the VM and run"),
+            Fix.advice("for a new VM, set 'storage.name' to another volume name"));
+      }
     }
   }
 

@@ -7,6 +7,7 @@ import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.api.PlanSummary;
+import ha.api.RequestError;
 import ha.core.api.Ended;
 import ha.core.api.HandlerScene;
 import ha.core.call.ApiEffect;
@@ -23,7 +24,6 @@ import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 import ha.model.volume.ManagedVolume;
-import ha.model.volume.VerifyState;
 import ha.model.volume.VolumeFiles;
 import ha.model.yaml.syntax.Finding;
 import ha.policy.Scheduler;
@@ -87,39 +87,29 @@ final class RemovalPreviewTest extends HandlerScene {
         .extracting(PlanSummary.Step::subject)
         .containsExactly("vm", "disk:0", "disk:1");
     assertThat(answer.plan().risks()).isEmpty();
-    assertThat(codes(answer.findings())).contains(ApplyWarning.VM_OMITTED.code());
-    assertThat(answer.plan().failures()).singleElement().asString().contains("omits the VM vm");
+    assertThat(codes(answer.findings())).contains(RequestError.LOSS_NOT_ALLOWED.code());
+    assertThat(answer.plan().failures())
+        .singleElement()
+        .asString()
+        .contains("the VM vm is shut down");
   }
 
   @Test
   void removalByNameDoesNotWarn() {
-    ApplyAnswer answer = preview(ApplyRequest.EDITED, YAML);
-
-    assertThat(codes(answer.findings())).doesNotContain(ApplyWarning.VM_OMITTED.code());
-    assertThat(answer.plan().failures()).isEmpty();
-  }
-
-  @Test
-  void omittedVolumeWarns() {
-    ManagedVolume volume =
-        new ManagedVolume(
-            new ResourceId("disk"),
-            "a",
-            1,
-            1,
-            100,
-            7800,
-            List.of(),
-            Optional.empty(),
+    var request =
+        new ApplyRequest(
+            ApplyRequest.EDITED,
+            YAML,
             true,
-            VerifyState.NONE,
-            Optional.empty());
-    RemovalWarnings warnings =
-        new RemovalWarnings(read(YAML + DISK).orElseThrow(), definitions().orElseThrow());
+            Optional.empty(),
+            "",
+            List.of(new ResourceId("vm")),
+            List.of());
+    ApplyAnswer answer =
+        answer(call(Endpoints.APPLY, "", Json.text(request), leading()), ApplyAnswer.class);
 
-    assertThat(codes(warnings.omitted(List.of(volume), List.of())))
-        .containsExactly(ApplyWarning.VOLUME_OMITTED.code());
-    assertThat(warnings.omitted(List.of(), List.of())).isEmpty();
+    assertThat(codes(answer.findings())).doesNotContain(RequestError.LOSS_NOT_ALLOWED.code());
+    assertThat(answer.plan().failures()).isEmpty();
   }
 
   @Test
@@ -156,7 +146,9 @@ final class RemovalPreviewTest extends HandlerScene {
     commit(
         new LedgerEntry.OverrideSet(AT, stop(new ResourceId("disk")), "root", "", Optional.of(7L)));
 
-    String body = Json.text(new ApplyRequest("f.yaml", YAML, false, Optional.empty(), ""));
+    String body =
+        Json.text(
+            new ApplyRequest("f.yaml", YAML, false, Optional.empty(), "", List.of(vm), List.of()));
     for (ApiEffect effect : call(Endpoints.APPLY, "", body, leading())) {
       if (effect instanceof ApiEffect.Commit appended) {
         appended.entries().forEach(this::commit);

@@ -60,6 +60,30 @@ public record YamlEdit(String text, Yaml root) {
     return entries;
   }
 
+  /**
+   * Gives a top-level key the value that it has in another text, or removes it if it has none. The
+   * section keeps its layout and comments, unless it needs an anchor of the other text.
+   */
+  public YamlEdit withSectionOf(YamlEdit other, String key) throws UnsafeEdit {
+    List<String> path = List.of(key);
+    Optional<Object> value = other.root().get(key).map(YamlEdit::data);
+    if (value.orElse(Map.of()).equals(root.get(key).map(YamlEdit::data).orElse(Map.of()))) {
+      return this;
+    } else if (value.isEmpty()) {
+      return remove(path);
+    }
+    Object expected = changed(data(root), path, value);
+    Optional<YamlEdit> copied =
+        new YamlSplicer(other.text())
+            .section(key)
+            .flatMap(lines -> of(new YamlSplicer(text).withSection(key, lines)))
+            .filter(edit -> data(edit.root()).equals(expected));
+    if (copied.isPresent()) {
+      return copied.get();
+    }
+    return (root.has(key) ? remove(path) : this).put(path, value.get());
+  }
+
   /** Writes a text of several lines as a literal block, where that has the same value. */
   private YamlEdit withBlock(List<String> path, Object value) {
     return value instanceof String lines && lines.endsWith("\n")

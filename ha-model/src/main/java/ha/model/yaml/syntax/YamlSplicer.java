@@ -70,6 +70,22 @@ final class YamlSplicer {
         .orElse(text);
   }
 
+  /** The text of a top-level entry, from its key to the end of its last line. */
+  Optional<String> section(String key) {
+    return root.item(key).map(item -> text.substring(item.start(), lineEnd(item.end())));
+  }
+
+  /** Replaces or appends a top-level entry. */
+  String withSection(String key, String section) {
+    String lines = String.join(newline, section.lines().toList());
+    Optional<Item> old = root.item(key);
+    if (old.isPresent()) {
+      return spliced(old.get().start(), lineEnd(old.get().end()), lines);
+    }
+    int at = endOfNestedComments(lineEnd(root.end()), 0);
+    return spliced(at, at, newline + newline + lines);
+  }
+
   private String replace(YamlSpan old, String value) {
     return spliced(old.start(), old.end(), old.start() == old.end() ? " " + value : value);
   }

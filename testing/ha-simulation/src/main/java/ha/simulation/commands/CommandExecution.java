@@ -2,6 +2,8 @@ package ha.simulation.commands;
 
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
+import ha.api.ConfigLoss;
+import ha.api.ConfigLoss.LossKind;
 import ha.api.ConsoleMessages;
 import ha.api.Endpoints;
 import ha.api.Order;
@@ -309,10 +311,18 @@ final class CommandExecution {
             .replace("\nbackup:\n", "\nbackup:\n  exclude: " + names + "\n");
     var _ =
         leader.ask(
-            Endpoints.APPLY, new ApplyRequest("cluster.yaml", yaml, false, Optional.empty(), ""));
+            Endpoints.APPLY,
+            new ApplyRequest(
+                "cluster.yaml",
+                yaml,
+                false,
+                Optional.empty(),
+                "",
+                List.of(),
+                List.of(LossKind.BACKUP.lossName(command.vm()))));
   }
 
-  /** With the option, the owner allows the removal of each VM that the file lacks. */
+  /** The owner allows the removal of VMs only with the option, and each other loss always. */
   private void applyOlderFile() throws Refusal {
     List<Revision> revisions = leader.record().revisions().reversed();
     Revision old = revisions.get(command.index().orElseThrow() % revisions.size());
@@ -326,7 +336,13 @@ final class CommandExecution {
             .formatted(
                 old.number(),
                 removed.stream().map(vm -> " --remove-vm " + vm).collect(Collectors.joining()));
-    ApplyAnswer dry = apply(old, true, removed);
+    ApplyAnswer dry = apply(old, true, removed, List.of());
+    List<String> losses =
+        dry.losses().orElseThrow().stream()
+            .filter(loss -> loss.kind() != LossKind.VM)
+            .map(ConfigLoss::name)
+            .toList();
+    arguments += losses.stream().map(loss -> " --allow-loss " + loss).collect(Collectors.joining());
     for (ApplyAnswer.VmPreview vm : dry.vms()) {
       var _ = dryRun(new ApplyVm(vm.name(), Optional.of(old.yaml()), false));
       if (!leader.definitions().vms().containsKey(vm.name())) {
@@ -338,7 +354,7 @@ final class CommandExecution {
     for (ResourceId vm : removed) {
       var _ = dryRun(new RemoveVm(vm, List.of()));
     }
-    List<ApplyAnswer.VmPreview> vms = apply(old, false, removed).vms();
+    List<ApplyAnswer.VmPreview> vms = apply(old, false, removed, losses).vms();
     cluster.place();
     for (ApplyAnswer.VmPreview vm : vms) {
       ApplyVm request = new ApplyVm(vm.name(), Optional.empty(), false);
@@ -346,12 +362,13 @@ final class CommandExecution {
     }
   }
 
-  private ApplyAnswer apply(Revision file, boolean dryRun, List<ResourceId> removed)
-      throws Refusal {
+  private ApplyAnswer apply(
+      Revision file, boolean dryRun, List<ResourceId> removed, List<String> losses) throws Refusal {
     ApplyAnswer answer =
         leader.ask(
             Endpoints.APPLY,
-            new ApplyRequest("old.yaml", file.yaml(), dryRun, Optional.empty(), "", removed));
+            new ApplyRequest(
+                "old.yaml", file.yaml(), dryRun, Optional.empty(), "", removed, losses));
     if (!answer.valid()) {
       throw Refusal.invalid("the file has errors: " + answer.findings(), "correct them");
     }
