@@ -153,6 +153,10 @@ public final class Hactl {
       throw new ParameterException(parsed.commandSpec().commandLine(), "a command is missing");
     }
     checkFormat(options, parsed);
+    CommandLine command = parsed.asCommandLineList().getLast();
+    if (!help && VmCommandHint.export(command).isPresent()) {
+      throw new ParameterException(command, "this is the export of a VM");
+    }
   }
 
   /** {@code --output} is a file name for commands that write a file, and otherwise a format. */

@@ -18,13 +18,11 @@ record VmCommandHint(Context context) {
   /** The error for a command line that is invalid because its argument is a VM or an OVA. */
   Optional<ApiError> of(CommandLine command) {
     String name = command.getCommandSpec().qualifiedName();
-    List<String> words = NAMESAKES.contains(name) ? arguments(command) : List.of();
-    for (String word : words) {
-      if (word.matches("(?is).*\\.ov[af]")) {
-        return error(name + " does not read the export of a VM", "import", word);
-      }
+    Optional<String> export = export(command);
+    if (export.isPresent()) {
+      return error(name + " does not read the export of a VM", "import", export.get());
     }
-    String word = words.isEmpty() ? "" : words.getFirst();
+    String word = arguments(command).stream().findFirst().orElse("");
     if (word.isEmpty() || new File(word).isFile() || !isVm(word)) {
       return Optional.empty();
     }
@@ -35,7 +33,21 @@ record VmCommandHint(Context context) {
         namesake.equals("import") ? "FILE.ova" : word);
   }
 
+  /** The argument that names an OVA. It is refused unread, because it has gigabytes. */
+  static Optional<String> export(CommandLine command) {
+    for (String word : arguments(command)) {
+      if (word.matches("(?is).*\\.ov[af]")) {
+        return Optional.of(word);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Empty for all other commands. */
   private static List<String> arguments(CommandLine command) {
+    if (!NAMESAKES.contains(command.getCommandSpec().qualifiedName())) {
+      return List.of();
+    }
     return Stream.concat(
             command.getCommandSpec().positionalParameters().stream()
                 .flatMap(parameter -> parameter.stringValues().stream()),

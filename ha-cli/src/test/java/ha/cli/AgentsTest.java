@@ -80,9 +80,9 @@ class AgentsTest extends CommandTest {
   }
 
   @Test
-  void jsonListsBothNamesOfARenamedParameter() {
+  void jsonListsOnlyTheCurrentNameOfAParameter() {
     assertThat(alone("agents", "show", "filesystem", "-o", "json").out())
-        .containsOnlyOnce("\"end-users\"")
+        .doesNotContain("end-users")
         .containsOnlyOnce("\"kill-processes\"");
     assertThat(alone("agents", "show", "filesystem").out()).containsOnlyOnce("kill-processes");
   }

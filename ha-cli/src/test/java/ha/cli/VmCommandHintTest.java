@@ -60,6 +60,13 @@ class VmCommandHintTest extends CommandTest {
         .doesNotContain("cib.xml");
   }
 
+  @Test
+  void anOvaIsRefusedBeforeItIsRead() throws IOException {
+    Path ova = Files.writeString(directory().resolve("shop.ova"), "cluster: {name: a}\n");
+
+    assertThat(run().hactl("apply", ova.toString()).err()).contains("hactl vm import");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"console db", "apply missing.yaml", "import missing.xml", "check web"})
   void otherArgumentsKeepTheirError(String line) {

@@ -151,7 +151,7 @@ class ConsoleVmTest {
 
   private static void powerOffAndRemove(Browser browser, TestCluster cluster) {
     browser.go("resource/guest");
-    browser.awaitText("dd", "128 MiB memory · 3 CPUs");
+    browser.awaitText("dd", "64 MiB memory · 1 CPU");
     browser.awaitText("dd", "%");
     browser.awaitText("summary", "M is a migration");
     assertThat(browser.barriers()).isEmpty();
