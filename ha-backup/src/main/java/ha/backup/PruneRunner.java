@@ -51,7 +51,7 @@ record PruneRunner(NodeStep run) {
     BackupSettings settings = detail().settings();
     check()
         .readPart(
-            detail().part().orElseThrow(),
+            new PruneReads(run.job()).current(),
             settings.checkParts().orElseThrow(),
             settings.bytesPerSecond());
   }

@@ -4,6 +4,7 @@ import static ha.backup.restic.TestRepository.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.RepairBackups;
 import ha.api.job.VolumeRequest.RunBackup;
@@ -16,12 +17,14 @@ import ha.model.backup.StoredBackup;
 import ha.model.job.BackupDetail;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
+import ha.model.job.JobResult;
 import ha.model.job.JobState;
 import ha.model.json.Json;
 import ha.testing.NeedsPackages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -35,6 +38,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Jobs that find and repair damage in the repository. */
 @NeedsPackages
 final class BackupRepairTest extends BackupJobFixture {
+  private static final VolumeRequest MANUAL_PRUNE =
+      new VolumeRequest.PruneBackups(Optional.empty(), false);
+
   BackupRepairTest(@TempDir Path root) throws IOException {
     super(root);
   }
@@ -87,6 +93,49 @@ final class BackupRepairTest extends BackupJobFixture {
       assertThat(TestRepository.restore(restic, damaged, 0)).isEqualTo(lost);
     }
     new RepositoryCheck(restic).readPart(1, 1, Optional.empty());
+  }
+
+  @Test
+  void aPruneReadsThePartsOfTheDaysWithoutOne() throws Exception {
+    configure("check-days: 5");
+    run(RUN);
+    assertThat(partsRead(PRUNE)).containsExactly("1/5");
+    assertThat(partsRead(PRUNE)).isEmpty();
+    leader.now = leader.now.plus(Duration.ofDays(3));
+    assertThat(partsRead(MANUAL_PRUNE)).containsExactly("2/5", "3/5", "4/5");
+    leader.now = leader.now.plus(Duration.ofDays(40));
+    assertThat(partsRead(PRUNE)).containsExactly("5/5", "1/5", "2/5", "3/5", "4/5");
+  }
+
+  @Test
+  void aPruneContinuesAfterTheLastPartThatWasRead() throws Exception {
+    configure("check-days: 5");
+    run(RUN);
+    leader.now = leader.now.plus(Duration.ofDays(3));
+    Job job = submit(PRUNE).job().orElseThrow();
+    assertThat(isQueued(job)).isFalse();
+    for (int part = 1; part <= 2; part++) {
+      Job reading = leader.job();
+      leader.report(
+          reading.stepId(),
+          reading.waitingFor().getFirst(),
+          new StepOutcome.StepDone(JobResult.NONE));
+    }
+    Path repository = node.root.resolve("repository");
+    Path away = Files.move(repository, node.root.resolve("away"));
+    assertThat(finish(leader.job()).state()).isEqualTo(JobState.FAILED);
+    Files.move(away, repository);
+
+    assertThat(partsRead(PRUNE)).containsExactly("3/5", "4/5");
+  }
+
+  private List<String> partsRead(VolumeRequest prune) throws Exception {
+    node.arguments.clear();
+    assertThat(run(prune).cause()).isEmpty();
+    return node.arguments.stream()
+        .filter(word -> word.startsWith("--read-data-subset="))
+        .map(word -> word.substring(word.indexOf('=') + 1))
+        .toList();
   }
 
   @Test

@@ -4,11 +4,13 @@ import static ha.backup.offsite.OffsiteError.OFFSITE_COPY_FAILED;
 import static ha.backup.offsite.OffsiteError.OFFSITE_SOURCE_STALE;
 import static ha.backup.offsite.OffsiteError.OFFSITE_SOURCE_UNUSABLE;
 import static ha.backup.offsite.OffsiteError.OFFSITE_TARGET_UNUSABLE;
+import static ha.backup.offsite.PullReport.PullAction.COPIED;
+import static ha.backup.offsite.PullReport.PullAction.EXPIRED;
+import static ha.backup.offsite.PullReport.PullAction.KEPT;
+import static ha.backup.offsite.PullReport.PullAction.LOST;
 
 import ha.api.Refusal;
-import ha.backup.offsite.PullHistory.PullArrival;
 import ha.backup.offsite.PullReport.PullAction;
-import ha.backup.offsite.PullReport.PulledBackup;
 import ha.backup.restic.RepositoryCheck;
 import ha.backup.restic.RepositoryContents;
 import ha.backup.restic.Restic;
@@ -29,58 +31,111 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
  * Copies the new backups of a repository into a directory, and then deletes the expired ones there.
- * Nothing is deleted after an error.
+ * Nothing expires after an error.
  *
  * @param marker a file outside the target, which records that the target has had a repository
  * @param maxAge the time without a new backup after which a pull fails
  */
 public record OffsitePull(
     Restic source, Restic target, Path marker, OffsiteRetention retention, Duration maxAge) {
-  /** Each deletion first reads one of this many parts of the copy. */
-  private static final int CHECK_PARTS = 30;
-
   private static final String SEE_MANUAL = "see docs/guides/vms/offsite.md";
 
-  public PullReport run(Instant now, boolean dryRun) throws Refusal, InterruptedException {
+  /** The kinds of pulls. */
+  public enum PullMode {
+    NORMAL,
+    DRY_RUN,
+    /** First removes the damaged data from the copy. */
+    REPAIR
+  }
+
+  public PullReport run(Instant now, PullMode mode) throws Refusal, InterruptedException {
     RepositoryContents offered = readSource();
+    CopyCheck check = new CopyCheck(target, directory(), retention.checkCycle(), now);
     try {
-      RepositoryContents before = openTarget(dryRun);
-      PullHistory history = PullHistory.read(directory());
-      CopyPlan plan = CopyPlan.of(offered, before, history.expired());
-      RepositoryContents after = dryRun ? before : copy(plan, before);
-      List<StoredBackup> backups = new ArrayList<>(after.backups());
-      // A cluster that was restored from the copy may have stored its own backups there.
-      List<String> pulled = new ArrayList<>(ids(backups));
-      pulled.removeIf(id -> !isCopied(after, id));
-      if (dryRun) {
-        plan.backups().forEach(backup -> backups.add(asCopy(backup, offered, before)));
-        pulled.addAll(ids(plan.backups()));
+      RepositoryContents before = openTarget(mode);
+      if (mode == PullMode.DRY_RUN) {
+        check.requireNoDamage();
+        return preview(offered, before, now);
       }
-      history = history.plus(now, pulled);
-      if (!dryRun) {
-        history.write(directory());
-        requireCopied(plan, offered, after);
+      try {
+        if (mode == PullMode.REPAIR) {
+          check.removeDamagedData();
+        }
+        return pull(offered, before, check, now);
+      } catch (ResticException e) {
+        check.recordIfDamage(e);
+        throw e;
       }
-      requireRecent(history, now);
-      List<StoredBackup> expired = retention.expired(history, backups);
-      if (!dryRun) {
-        Set<String> unwanted = new TreeSet<>(history.expired());
-        expired.forEach(backup -> unwanted.add(after.originalId(backup.id())));
-        unwanted.removeIf(id -> !offered.has(id));
-        history.cleaned(after::has, unwanted).write(directory());
-        delete(after, expired, now);
-      }
-      return new PullReport(dryRun, report(history, backups, before, expired));
     } catch (IOException e) {
-      throw OFFSITE_TARGET_UNUSABLE.refusal(text(e), SEE_MANUAL);
+      throw CopyCheck.isDamage(e)
+          ? CopyCheck.damaged(text(e))
+          : OFFSITE_TARGET_UNUSABLE.refusal(text(e), SEE_MANUAL);
     }
+  }
+
+  private PullReport preview(RepositoryContents offered, RepositoryContents before, Instant now)
+      throws Refusal {
+    PullHistory history = PullHistory.read(directory());
+    CopyPlan plan = CopyPlan.of(offered, before, history.expired());
+    List<StoredBackup> backups = new ArrayList<>(before.backups());
+    plan.backups().forEach(backup -> backups.add(asCopy(backup, offered, before)));
+    history =
+        history.plus(
+            now, Stream.concat(pulled(before).stream(), ids(plan.backups()).stream()).toList());
+    requireRecent(history, now);
+    Map<StoredBackup, PullAction> actions = new HashMap<>();
+    backups.forEach(one -> actions.put(one, before.has(one.id()) ? KEPT : COPIED));
+    retention.expired(history, backups).forEach(one -> actions.put(one, EXPIRED));
+    return PullReport.of(true, history, actions);
+  }
+
+  private PullReport pull(
+      RepositoryContents offered, RepositoryContents before, CopyCheck check, Instant now)
+      throws IOException, Refusal, InterruptedException {
+    boolean repairing = check.awaitsData();
+    RepositoryContents present = repairing ? copyBrokenAgain(offered) : before;
+    CopyPlan plan = CopyPlan.of(offered, present, PullHistory.read(directory()).expired());
+    copy(plan.data());
+    if (repairing) {
+      var _ = new RepositoryCheck(target).forgetBrokenBackups();
+    }
+    // A manifest makes a backup count, so it is copied after its data has been checked.
+    target.checkStructure();
+    copy(plan.manifests());
+    boolean changed = repairing || !plan.data().isEmpty() || !plan.manifests().isEmpty();
+    RepositoryContents after = changed ? completeContents(target) : before;
+    UnaryOperator<String> newId =
+        id -> after.has(before.originalId(id)) ? after.currentId(before.originalId(id)) : id;
+    PullHistory.read(directory()).withIds(newId).plus(now, pulled(after)).write(directory());
+
+    check.readOverdueParts();
+    requireCopied(plan, offered, after);
+    PullHistory history = PullHistory.read(directory());
+    requireRecent(history, now);
+    List<StoredBackup> backups = after.backups();
+    List<StoredBackup> expired = retention.expired(history, backups);
+    Set<String> unwanted = new TreeSet<>(history.expired());
+    expired.forEach(backup -> unwanted.add(after.originalId(backup.id())));
+    unwanted.removeIf(id -> !offered.has(id));
+    history.cleaned(after::has, unwanted).write(directory());
+    delete(after, expired);
+
+    Map<StoredBackup, PullAction> actions = new HashMap<>();
+    backups.forEach(
+        one -> actions.put(one, before.has(after.originalId(one.id())) ? KEPT : COPIED));
+    expired.forEach(one -> actions.put(one, EXPIRED));
+    Set<String> complete = new HashSet<>(ids(backups));
+    before.backups().stream()
+        .filter(one -> !complete.contains(newId.apply(one.id())))
+        .forEach(one -> actions.put(one, LOST));
+    return PullReport.of(false, history, actions);
   }
 
   /** restic would copy a snapshot whose data the source has lost, and so damage the copy. */
@@ -99,7 +154,7 @@ public record OffsitePull(
     }
   }
 
-  private RepositoryContents openTarget(boolean dryRun)
+  private RepositoryContents openTarget(PullMode mode)
       throws IOException, Refusal, InterruptedException {
     if (Files.notExists(directory().resolve("config"))) {
       if (Files.exists(marker)) {
@@ -107,38 +162,51 @@ public record OffsitePull(
             directory() + " no longer has the repository of the earlier pulls",
             "mount its disk; to start a new copy instead, delete " + marker);
       }
-      if (dryRun) {
+      if (mode == PullMode.DRY_RUN) {
         return new RepositoryContents("[]", true);
       }
       target.initLike(source);
     }
-    RepositoryContents contents = completeContents(target);
-    if (!Files.exists(directory().resolve(PullHistory.FILE))
-        && !ids(contents.backups()).stream().allMatch(id -> isCopied(contents, id))) {
+    boolean hasHistory = Files.exists(directory().resolve(PullHistory.FILE));
+    // Unreadable snapshots could hide that this is the repository of a cluster.
+    RepositoryContents contents =
+        mode == PullMode.REPAIR && (hasHistory || Files.exists(marker))
+            ? target.contents(Restic.STALL_TIMEOUT)
+            : completeContents(target);
+    if (!hasHistory && !ids(contents.backups()).stream().allMatch(id -> isCopied(contents, id))) {
       throw OFFSITE_TARGET_UNUSABLE.refusal(
           directory() + " has backups that a cluster has stored there, so it is not a copy",
           "name the source first, and an empty directory as the target");
     }
-    if (!dryRun) {
+    if (mode != PullMode.DRY_RUN) {
       PrivateFiles.replace(marker, directory() + "\n");
     }
     return contents;
   }
 
-  /** A manifest makes a backup count, so it is copied after its data has been checked. */
-  private RepositoryContents copy(CopyPlan plan, RepositoryContents before)
+  /**
+   * restic copies only the data that is missing, but skips a snapshot that the copy has. A broken
+   * one is therefore deleted first, if the source has it with the same content.
+   */
+  private RepositoryContents copyBrokenAgain(RepositoryContents offered)
       throws IOException, Refusal, InterruptedException {
-    copy(plan.data());
-    target.checkStructure();
-    copy(plan.manifests());
-    return plan.data().isEmpty() && plan.manifests().isEmpty() ? before : completeContents(target);
+    RepositoryContents copy = completeContents(target);
+    UnaryOperator<String> inSource = id -> offered.currentId(copy.originalId(id));
+    List<String> broken =
+        new RepositoryCheck(target)
+            .brokenSnapshots(copy).stream()
+                .filter(id -> offered.tree(inSource.apply(id)).equals(copy.tree(id)))
+                .toList();
+    target.forget(broken);
+    copy(broken.stream().map(inSource).toList());
+    return completeContents(target);
   }
 
   private void copy(List<String> ids) throws Refusal, InterruptedException {
     try {
       target.copy(source, ids);
     } catch (IOException e) {
-      throw OFFSITE_COPY_FAILED.refusal(text(e) + "; nothing was deleted", SEE_MANUAL);
+      throw OFFSITE_COPY_FAILED.refusal(text(e) + "; no backup has expired", SEE_MANUAL);
     }
   }
 
@@ -168,7 +236,7 @@ public record OffsitePull(
     }
   }
 
-  private void delete(RepositoryContents contents, List<StoredBackup> expired, Instant now)
+  private void delete(RepositoryContents contents, List<StoredBackup> expired)
       throws IOException, InterruptedException {
     Set<String> manifests = new LinkedHashSet<>(ids(expired));
     Set<String> needed = new HashSet<>();
@@ -188,33 +256,14 @@ public record OffsitePull(
         });
     snapshots.removeIf(id -> needed.contains(id) || !isCopied(contents, id));
     if (!snapshots.isEmpty()) {
-      int part = Math.floorMod(Duration.ofSeconds(now.getEpochSecond()).toDays(), CHECK_PARTS) + 1;
-      new RepositoryCheck(target).readPart(part, CHECK_PARTS, Optional.empty());
       target.forget(List.copyOf(snapshots));
       target.prune();
     }
   }
 
-  private static List<PulledBackup> report(
-      PullHistory history,
-      List<StoredBackup> backups,
-      RepositoryContents before,
-      List<StoredBackup> expired) {
-    Map<String, StoredBackup> byId = new HashMap<>();
-    backups.forEach(backup -> byId.put(backup.id(), backup));
-    Set<String> deleted = new HashSet<>(ids(expired));
-    List<PulledBackup> lines = new ArrayList<>();
-    for (PullArrival pull : history.pulls()) {
-      for (String id : pull.backups()) {
-        PullAction action =
-            deleted.contains(id)
-                ? PullAction.EXPIRED
-                : before.has(id) ? PullAction.KEPT : PullAction.COPIED;
-        Optional.ofNullable(byId.get(id))
-            .ifPresent(backup -> lines.add(new PulledBackup(backup, pull.time(), action)));
-      }
-    }
-    return lines;
+  /** A cluster that was restored from the copy may have stored its own backups there. */
+  private static List<String> pulled(RepositoryContents copy) {
+    return ids(copy.backups()).stream().filter(id -> isCopied(copy, id)).toList();
   }
 
   /** For a dry run: a backup of the source, with the IDs that its base has in the copy. */

@@ -1,6 +1,7 @@
 package ha.backup.offsite;
 
 import ha.backup.offsite.PullHistory.PullArrival;
+import ha.backup.restic.CheckCycle;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.backup.StoredBackup;
@@ -31,8 +32,19 @@ import java.util.stream.Collectors;
 public record OffsiteRetention(int daily, int weekly, int monthly) {
   public static final OffsiteRetention DEFAULT = new OffsiteRetention(14, 8, 12);
 
+  private static final int MAX_CHECK_DAYS = 30;
+
   /** The backups of one subject that one pull has copied. */
   private record SubjectArrival(LocalDate day, List<StoredBackup> backups) {}
+
+  /**
+   * The check must reach new data while the copy still has a backup from before its arrival, so a
+   * short retention gives a short cycle.
+   */
+  CheckCycle checkCycle() {
+    int days = Math.max(daily - 1, Math.max(7 * (weekly - 1), 28 * (monthly - 1)));
+    return new CheckCycle(Math.clamp(days, 1, MAX_CHECK_DAYS), ZoneOffset.UTC);
+  }
 
   /** A backup without an arrival does not expire. */
   List<StoredBackup> expired(PullHistory history, List<StoredBackup> backups) {

@@ -131,10 +131,16 @@ public record RepositoryCheck(Restic restic) {
     }
   }
 
+  /** Our snapshots that lack data. */
+  public List<String> brokenSnapshots(RepositoryContents contents)
+      throws IOException, InterruptedException {
+    return contents.withTrees(find().trees());
+  }
+
   /** restic prunes nothing while a snapshot lacks data. Returns the deleted backups. */
   public List<StoredBackup> forgetBrokenBackups() throws IOException, InterruptedException {
     RepositoryContents contents = restic.contents(Restic.STALL_TIMEOUT);
-    List<String> broken = contents.withTrees(find().trees());
+    List<String> broken = contents.withManifests(brokenSnapshots(contents));
     restic.forget(broken);
     return contents.backups().stream().filter(backup -> broken.contains(backup.id())).toList();
   }

@@ -233,17 +233,26 @@ public final class RepositoryContents {
         .toList();
   }
 
-  /**
-   * Our snapshots whose tree has one of these ID prefixes, and the manifests that list them. The
-   * other disks of those backups become {@linkplain #leftovers leftovers}.
-   */
+  /** The hash of a snapshot's content, which is the same in every repository. */
+  public Optional<String> tree(String id) {
+    return Optional.ofNullable(byId.get(id)).flatMap(ResticSnapshot::tree);
+  }
+
+  /** Our snapshots whose tree has one of these ID prefixes. */
   List<String> withTrees(Set<String> prefixes) {
-    List<String> found =
-        snapshots.stream()
-            .filter(one -> one.tags().contains(DATA) || one.tags().contains(MANIFEST))
-            .filter(one -> prefixes.stream().anyMatch(one.tree().orElse("")::startsWith))
-            .map(ResticSnapshot::id)
-            .toList();
+    return snapshots.stream()
+        .filter(one -> one.tags().contains(DATA) || one.tags().contains(MANIFEST))
+        .filter(one -> prefixes.stream().anyMatch(one.tree().orElse("")::startsWith))
+        .map(ResticSnapshot::id)
+        .toList();
+  }
+
+  /**
+   * These snapshots, and the manifests that list them. Without those, the other disks of the
+   * backups become {@linkplain #leftovers leftovers}.
+   */
+  List<String> withManifests(List<String> ids) {
+    Set<String> found = Set.copyOf(ids);
     return snapshots.stream()
         .filter(one ->
             found.contains(one.id())

@@ -22,7 +22,7 @@ final class OffsiteRetentionTest {
   private static final class SimulatedCopy {
     private final OffsiteRetention retention;
     private final List<StoredBackup> backups = new ArrayList<>();
-    private PullHistory history = new PullHistory(List.of(), List.of());
+    private PullHistory history = PullHistory.EMPTY;
 
     SimulatedCopy(int daily, int weekly, int monthly) {
       retention = new OffsiteRetention(daily, weekly, monthly);

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param statuses the subjects to which the retention rules apply; all other backups are kept
  * @param remove if present, only the backup with this full ID is deleted
  * @param automatic if true, space is freed only after something was deleted
- * @param part the part of the repository that the job reads first, counted from 1
+ * @param part the last of the parts of the repository that the job reads, counted from 1
  * @param alsoRemove further backups to delete together with {@code remove}
  */
 public record PruneDetail(

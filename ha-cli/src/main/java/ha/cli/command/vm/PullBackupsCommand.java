@@ -7,6 +7,7 @@ import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.backup.offsite.OffsiteError;
 import ha.backup.offsite.OffsitePull;
+import ha.backup.offsite.OffsitePull.PullMode;
 import ha.backup.offsite.OffsiteRetention;
 import ha.backup.offsite.PullReport;
 import ha.backup.offsite.PullReport.PullAction;
@@ -110,6 +111,13 @@ final class PullBackupsCommand implements Callable<Integer> {
       description = "List all backups with their arrival and the planned changes. Change nothing.")
   private boolean dryRun;
 
+  @Option(
+      names = "--repair",
+      description =
+          "Remove damaged data from the copy, and copy it again. Deletes the backups that still"
+              + " lack data.")
+  private boolean repair;
+
   PullBackupsCommand(Context context) {
     this.context = context;
   }
@@ -125,6 +133,7 @@ final class PullBackupsCommand implements Callable<Integer> {
     if (to.type() != RepositoryType.DIRECTORY) {
       throw invalid("the target must be a directory", "run the command where the copy is stored");
     }
+    PullMode mode = mode();
     OffsiteRetention retention = retention();
     String password = SecretInput.line(context, passwordFile);
     Map<String, String> credentials = new HashMap<>(Map.of(PASSWORD, password));
@@ -151,7 +160,7 @@ final class PullBackupsCommand implements Callable<Integer> {
                   workspace.marker(),
                   retention,
                   maxAge)
-              .run(context.now(), dryRun);
+              .run(context.now(), mode);
       context.show(report, page -> show(page, report));
     } catch (IOException e) {
       throw new CommandFailure(
@@ -170,6 +179,13 @@ final class PullBackupsCommand implements Callable<Integer> {
 
   private static String absolute(String directory) {
     return directory.isEmpty() ? "" : Path.of(directory).toAbsolutePath().normalize().toString();
+  }
+
+  private PullMode mode() {
+    if (dryRun && repair) {
+      throw invalid("a repair has no dry run", "use either --repair or --dry-run");
+    }
+    return repair ? PullMode.REPAIR : dryRun ? PullMode.DRY_RUN : PullMode.NORMAL;
   }
 
   private OffsiteRetention retention() {
@@ -223,5 +239,10 @@ final class PullBackupsCommand implements Callable<Integer> {
                     Phrases.counted(report.count(PullAction.COPIED), "backup"),
                     report.count(PullAction.KEPT),
                     report.count(PullAction.EXPIRED)));
+    if (report.count(PullAction.LOST) > 0) {
+      page.add(
+          "The repair has also deleted %s whose damaged data the source no longer has."
+              .formatted(Phrases.counted(report.count(PullAction.LOST), "backup")));
+    }
   }
 }

@@ -2,6 +2,7 @@ package ha.simulation.year;
 
 import ha.api.job.JobMessages.StepOutcome;
 import ha.backup.BackupExpiry;
+import ha.backup.PruneReads;
 import ha.backup.restic.ResticException;
 import ha.backup.restic.ResticException.ResticFailure;
 import ha.model.NodeName;
@@ -184,7 +185,7 @@ record ModelSteps(
         PruneDetail prune = job.plan().detail(PruneDetail.class).orElseThrow();
         requireIntact(
             !repository.hasDamageIn(
-                prune.part().orElseThrow(), prune.settings().checkParts().orElseThrow()));
+                new PruneReads(job).current(), prune.settings().checkParts().orElseThrow()));
       }
     }
     return JobResult.NONE;
