@@ -17,16 +17,25 @@ import java.time.Duration;
 import java.util.List;
 
 /** Answers the requests that read the backup repository. Thread-safe and blocking. */
-public record BackupQueries(ResticRepositories repositories, ClusterApi cluster) {
+public final class BackupQueries {
   /** The time without progress after which a caller learns that the repository is unreachable. */
   public static final Duration TIMEOUT = Duration.ofSeconds(25);
 
   private static final int MIN_ID_LENGTH = 8;
 
+  private final ResticRepositories repositories;
+  private final ClusterApi cluster;
+  private final SharedListing listing = new SharedListing();
+
+  public BackupQueries(ResticRepositories repositories, ClusterApi cluster) {
+    this.repositories = repositories;
+    this.cluster = cluster;
+  }
+
   public BackupList list() throws Refusal, InterruptedException {
     Restic restic = repository();
     try {
-      RepositoryContents contents = restic.contents(TIMEOUT);
+      RepositoryContents contents = contents(restic);
       return new BackupList(restic.address().text(), contents.backups(), !contents.isComplete());
     } catch (IOException e) {
       throw RepositoryErrors.refusal(e);
@@ -36,7 +45,7 @@ public record BackupQueries(ResticRepositories repositories, ClusterApi cluster)
   public BackupDescription describe(String id) throws Refusal, InterruptedException {
     Restic restic = repository();
     try {
-      RepositoryContents contents = restic.contents(TIMEOUT);
+      RepositoryContents contents = contents(restic);
       List<StoredBackup> found =
           contents.backups().stream().filter(backup -> backup.id().startsWith(id)).toList();
       if (found.size() != 1 || id.length() < MIN_ID_LENGTH) {
@@ -51,6 +60,10 @@ public record BackupQueries(ResticRepositories repositories, ClusterApi cluster)
     } catch (IOException e) {
       throw RepositoryErrors.refusal(e);
     }
+  }
+
+  private RepositoryContents contents(Restic restic) throws IOException, InterruptedException {
+    return listing.get(restic.address(), () -> restic.contents(TIMEOUT));
   }
 
   private Restic repository() throws Refusal {

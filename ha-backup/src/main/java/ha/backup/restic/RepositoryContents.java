@@ -3,7 +3,7 @@ package ha.backup.restic;
 import ha.model.backup.BackupManifest;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.StoredBackup;
-import ha.model.json.Json;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -32,24 +32,11 @@ public final class RepositoryContents {
   static final String UNIQUE = "ha-id";
   private static final String SUSPECT = "ha-suspect";
 
-  /** {@code original} is the first ID of a snapshot that restic has copied or retagged. */
-  private record ResticSnapshot(
-      String id, Optional<String> original, Optional<String> tree, List<String> tags) {
-    List<String> values(String key) {
-      String prefix = key + "=";
-      return tags.stream()
-          .filter(tag -> tag.startsWith(prefix))
-          .map(tag -> tag.substring(prefix.length()))
-          .toList();
-    }
-
-    String value(String key) {
-      return values(key).stream().findFirst().orElseThrow(() -> new IllegalArgumentException(key));
-    }
-  }
-
   private final List<ResticSnapshot> snapshots;
+
+  /** The IDs of the snapshots that restic has copied or retagged, by their original IDs. */
   private final Map<String, String> currentIds = new HashMap<>();
+
   private final Map<String, ResticSnapshot> byId = new HashMap<>();
   private final boolean complete;
 
@@ -61,16 +48,15 @@ public final class RepositoryContents {
 
   /** {@code json} is the output of {@code restic snapshots --json}. */
   public RepositoryContents(String json, boolean complete) throws IOException {
-    try {
-      List<ResticSnapshot> all =
-          Json.readList(json.getBytes(StandardCharsets.UTF_8), ResticSnapshot.class);
-      snapshots = all == null ? List.of() : all;
-    } catch (IllegalArgumentException e) {
-      throw new IOException("restic printed an unexpected list of snapshots: " + e.getMessage(), e);
-    }
+    this(
+        ResticSnapshot.readAll(new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8))),
+        complete);
+  }
+
+  RepositoryContents(List<ResticSnapshot> snapshots, boolean complete) {
+    this.snapshots = snapshots;
     this.complete = complete;
     snapshots.forEach(one -> one.original().ifPresent(old -> currentIds.put(old, one.id())));
-    snapshots.forEach(one -> currentIds.put(one.id(), one.id()));
     snapshots.forEach(one -> byId.put(one.id(), one));
     snapshots.forEach(one -> one.values(FILE).forEach(id -> listed.add(currentId(id))));
     snapshots.forEach(one -> one.values(SUSPECT).forEach(id -> suspect.add(currentId(id))));
@@ -139,7 +125,7 @@ public final class RepositoryContents {
 
   private Optional<StoredBackup> backup(ResticSnapshot manifest) {
     List<String> files = manifest.values(FILE);
-    if (files.isEmpty() || !currentIds.keySet().containsAll(files)) {
+    if (files.isEmpty() || !files.stream().allMatch(this::has)) {
       return Optional.empty();
     }
     List<String> current = files.stream().map(this::currentId).toList();
@@ -189,7 +175,9 @@ public final class RepositoryContents {
 
   /** The ID that a snapshot has now. It differs after {@code restic copy} or {@code restic tag}. */
   public String currentId(String id) {
-    return currentIds.getOrDefault(id, id);
+    // The snapshot's own string takes no further memory.
+    ResticSnapshot snapshot = byId.get(id);
+    return snapshot == null ? currentIds.getOrDefault(id, id) : snapshot.id();
   }
 
   /** The ID that a snapshot had before it was copied or retagged. Copies of it keep that one. */
@@ -199,7 +187,7 @@ public final class RepositoryContents {
 
   /** True if a snapshot has this ID, or had it originally. */
   public boolean has(String id) {
-    return currentIds.containsKey(id);
+    return byId.containsKey(id) || currentIds.containsKey(id);
   }
 
   /** The IDs of all snapshots. */

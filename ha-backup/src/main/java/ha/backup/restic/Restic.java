@@ -6,6 +6,7 @@ import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
 import ha.agents.filesystem.NfsMount;
 import ha.backup.restic.ResticException.ResticFailure;
+import ha.backup.restic.ResticProcess.OutputParser;
 import ha.model.MonoTime;
 import ha.model.NfsShare;
 import ha.model.backup.BackupFile;
@@ -149,9 +150,9 @@ public final class Restic implements BackupRepository {
   @Override
   public RepositoryContents contents(Duration timeout) throws IOException, InterruptedException {
     try (ResticProcess process = start(ROOT, ResticCommands.LIST_SNAPSHOTS)) {
-      String json = finish(process, timeout);
+      List<ResticSnapshot> snapshots = finish(process, timeout, ResticSnapshot::readAll);
       // restic skips an unreadable snapshot and exits with 0. Its warning differs between versions.
-      return new RepositoryContents(json, process.errors().lines().allMatch(HARMLESS));
+      return new RepositoryContents(snapshots, process.errors().lines().allMatch(HARMLESS));
     }
   }
 
@@ -455,14 +456,16 @@ public final class Restic implements BackupRepository {
 
   private String finish(ResticProcess process, Duration timeout)
       throws IOException, InterruptedException {
-    process.program().input().close();
-    String output = process.await(process.output(), timeout, process::progress);
+    return finish(process, timeout, ResticProcess::text);
+  }
+
+  private <T> T finish(ResticProcess process, Duration timeout, OutputParser<T> parser)
+      throws IOException, InterruptedException {
     try {
-      process.requireSuccess(timeout);
+      return process.finish(timeout, parser);
     } catch (ResticException e) {
       throw withSshError(e, process.errors());
     }
-    return output;
   }
 
   /** restic sometimes exits before it has passed on the whole error message of ssh. */

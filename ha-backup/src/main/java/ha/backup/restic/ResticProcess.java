@@ -27,10 +27,17 @@ import java.util.stream.Stream;
 /** One run of restic. Other threads use its pipes, so that the caller can be interrupted. */
 final class ResticProcess implements AutoCloseable {
   private static final int MAX_ERROR_CHARACTERS = 16_384;
-  private static final int MAX_OUTPUT_BYTES = 32 << 20;
+  private static final int MAX_TEXT_BYTES = 32 << 20;
   private static final int SIGNAL_EXIT_BASE = 128;
   private static final Duration POLL = Duration.ofMillis(200);
   private static final Duration DRAIN = Duration.ofSeconds(2);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
+
+  /** It must leave the stream open, or restic would die of a broken pipe. */
+  @FunctionalInterface
+  interface OutputParser<T> {
+    T parse(InputStream output) throws IOException;
+  }
 
   private final RepositoryAddress repository;
   private final PipedProgram program;
@@ -57,15 +64,34 @@ final class ResticProcess implements AutoCloseable {
 
   /** Starts to collect the standard output. */
   Future<String> output() {
-    return inBackground(() -> {
-      try (InputStream in = program.output()) {
-        byte[] bytes = in.readNBytes(MAX_OUTPUT_BYTES);
-        if (bytes.length == MAX_OUTPUT_BYTES) {
-          throw new IOException("restic printed more than 32 MiB");
-        }
-        return new String(bytes, StandardCharsets.UTF_8);
+    return inBackground(() -> text(program.output()));
+  }
+
+  /** For a summary or one small file. */
+  static String text(InputStream output) throws IOException {
+    byte[] bytes = output.readNBytes(MAX_TEXT_BYTES + 1);
+    if (bytes.length > MAX_TEXT_BYTES) {
+      throw new IOException("restic printed more than " + (MAX_TEXT_BYTES >> 20) + " MiB");
+    }
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  /** Parses the standard output as it arrives, and waits until restic has succeeded. */
+  <T> T finish(Duration timeout, OutputParser<T> parser) throws IOException, InterruptedException {
+    program.input().close();
+    Future<T> output = inBackground(() -> parser.parse(program.output()));
+    T result;
+    try {
+      result = await(output, timeout, this::progress);
+    } catch (IOException e) {
+      // If restic has failed, that is why its output is invalid.
+      if (output.isDone()) {
+        var _ = hasSucceeded(EXIT_TIMEOUT);
       }
-    });
+      throw e;
+    }
+    requireSuccess(timeout);
+    return result;
   }
 
   /** Grows while restic reads data. The unit is so large that refreshing a lock does not count. */

@@ -32,6 +32,7 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.IteratingNestedCallback;
 import org.eclipse.jetty.util.Promise;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.slf4j.Logger;
@@ -43,6 +44,8 @@ public final class ApiHttpHandler {
 
   /** Limits the responses that non-root users have not read yet, because the heap is small. */
   private static final long MAX_UNREAD_BYTES = 32 << 20;
+
+  private static final int CHUNK_CHARACTERS = 64 << 10;
 
   /** The timeout for a reply from the main loop. */
   public static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -256,11 +259,31 @@ public final class ApiHttpHandler {
 
   /** Writes an answer, and ends the response. */
   static void send(ApiReply reply, Response response, Callback callback) {
-    byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
+    String body = reply.body();
     response.setStatus(reply.status());
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/json");
-    response.getHeaders().put(HttpHeader.CONTENT_LENGTH, body.length);
-    response.write(true, ByteBuffer.wrap(body), callback);
+    response
+        .getHeaders()
+        .put(HttpHeader.CONTENT_LENGTH, body.getBytes(StandardCharsets.UTF_8).length);
+    // Many callers can share one large reply, so none keeps a whole copy while its client reads.
+    new IteratingNestedCallback(callback) {
+      private int position = -1;
+
+      @Override
+      protected Action process() {
+        if (position == body.length()) {
+          return Action.SUCCEEDED;
+        }
+        int start = Math.max(0, position);
+        position = Math.min(body.length(), start + CHUNK_CHARACTERS);
+        if (position < body.length() && Character.isLowSurrogate(body.charAt(position))) {
+          position++;
+        }
+        byte[] chunk = body.substring(start, position).getBytes(StandardCharsets.UTF_8);
+        response.write(position == body.length(), ByteBuffer.wrap(chunk), this);
+        return Action.SCHEDULED;
+      }
+    }.iterate();
   }
 
   private static ApiCall call(Request request, byte[] body, HttpCaller caller) {

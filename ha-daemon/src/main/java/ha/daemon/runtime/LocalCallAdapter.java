@@ -68,6 +68,7 @@ final class LocalCallAdapter implements LocalHandlers.HostCalls, AutoCloseable {
   private final Loop loop;
   private final RecentLog log;
   private final SharedCheckup checkup;
+  private final LocalCallLimits limits = new LocalCallLimits(LocalCallLimits.MAX_WAIT);
 
   /**
    * @param agents finds the prerequisites that are missing on this node
@@ -114,7 +115,8 @@ final class LocalCallAdapter implements LocalHandlers.HostCalls, AutoCloseable {
       return switch (wanted) {
         case CoreEffect.AskNodes(long _, CallResult.NeedsNodeQuery what) ->
             ApiReply.ok(what.answer().apply(answers(what.needs())));
-        case CoreEffect.AnswerLocally(long _, ApiCall call) -> Routes.answerLocally(call, services);
+        case CoreEffect.AnswerLocally(long _, ApiCall call) ->
+            limits.answer(call, () -> Routes.answerLocally(call, services));
       };
     } catch (RuntimeException e) {
       LOG.warn("an API request failed", e);

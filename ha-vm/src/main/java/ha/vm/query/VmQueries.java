@@ -36,18 +36,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Answers the read-only requests of the console's VM pages. Any thread but the core may call. */
 public final class VmQueries {
-  private static final int MAX_BUILDERS = 16;
-
   private final StorageHost host;
   private final Supplier<Optional<Definitions>> definitions;
   private final ClusterApi cluster;
-  private final Semaphore builders = new Semaphore(MAX_BUILDERS);
   private final Set<ResourceId> inspecting = ConcurrentHashMap.newKeySet();
 
   public VmQueries(
@@ -70,18 +66,11 @@ public final class VmQueries {
             .map(node -> all.nodes().get(node))
             .map(attributes -> attributes.get(RunningVm.attribute(name)))
             .flatMap(RunningVm::parse);
-    if (!builders.tryAcquire()) {
-      throw busy("the daemon is still reading the definitions of VMs for earlier requests");
-    }
     // A viewer's request has a virtual thread, which must not wait for a file system that hangs.
-    try {
-      return CompletableFuture.supplyAsync(
-              new VmDetailsBuilder(vm, resolved, state, guest)::build,
-              Thread.ofPlatform().daemon().name("vm-details")::start)
-          .join();
-    } finally {
-      builders.release();
-    }
+    return CompletableFuture.supplyAsync(
+            new VmDetailsBuilder(vm, resolved, state, guest)::build,
+            Thread.ofPlatform().daemon().name("vm-details")::start)
+        .join();
   }
 
   /** Requests must not queue up for the guest agent, which a shutdown or a snapshot may need. */

@@ -3,7 +3,6 @@ package ha.vm.usage;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Refusal;
-import ha.api.RequestError;
 import ha.api.ResourceStatus;
 import ha.api.UsageMessages.ClusterUsage;
 import ha.api.UsageMessages.NodeUsage;
@@ -21,7 +20,6 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.Definitions;
 import ha.model.definition.MemoryBudget;
-import ha.model.message.Fix;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +31,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
 /** Answers the requests for the load and its history. Any thread but the core may call. */
@@ -42,7 +39,6 @@ public final class UsageQueries {
 
   private final UsageWatch watch;
   private final ClusterApi cluster;
-  private final Semaphore readers = new Semaphore(16);
 
   public UsageQueries(UsageWatch watch, ClusterApi cluster) {
     this.watch = watch;
@@ -90,22 +86,13 @@ public final class UsageQueries {
   }
 
   /** A viewer's request has a virtual thread, which must not wait for a disk that hangs. */
-  public UsageHistory historyOfNode(OfNodeHistory query)
-      throws Refusal, IOException, InterruptedException {
-    if (!readers.tryAcquire()) {
-      throw new Refusal(
-          RequestError.DAEMON_BUSY,
-          "the daemon is still reading other graphs",
-          Fix.advice("retry in a few seconds"));
-    }
+  public UsageHistory historyOfNode(OfNodeHistory query) throws IOException, InterruptedException {
     try {
       FutureTask<UsageHistory> reading = new FutureTask<>(() -> watch.history(query));
       Thread.ofPlatform().daemon().name("load-history").start(reading);
       return reading.get();
     } catch (ExecutionException e) {
       throw new IOException("cannot read the load history: " + e.getCause(), e);
-    } finally {
-      readers.release();
     }
   }
 
