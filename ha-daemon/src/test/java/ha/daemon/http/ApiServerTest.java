@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -95,6 +96,22 @@ final class ApiServerTest {
             assertThat(call.path()).isEqualTo("/v1/config/revisions");
             assertThat(call.author()).isEqualTo(System.getProperty("user.name") + "@alice");
           });
+    }
+  }
+
+  /** With one of the two prefixes, a chunk of the response ends within a surrogate pair. */
+  @Test
+  void sendsALargeAnswerUnchanged() throws Exception {
+    for (String prefix : List.of("", "x")) {
+      String reason = prefix + "😀".repeat(100_000);
+      var answer =
+          new ConfigRevisions(
+              1, List.of(new ConfigRevisions.ConfigRevision(1, Instant.EPOCH, "root", reason)));
+      ApiReply reply = new ApiReply(200, Json.text(answer));
+      try (ApiServer _ = serve(_ -> CompletableFuture.completedFuture(reply))) {
+        assertThat(ask(Endpoints.CONFIG_REVISIONS, new Queries.All()))
+            .isEqualTo(new Reply.Done<>(answer));
+      }
     }
   }
 
