@@ -135,9 +135,6 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <exec executable="${project.basedir}/moved-pages" failonerror="true">
-                  <arg value="${project.build.directory}/ha/docs"/>
-                </exec>
                 <property name="manual.classes" refid="maven.compile.classpath"/>
                 <exec executable="${project.basedir}/make-manual" failonerror="true">
                   <arg value="${manual.classes}"/>
@@ -330,6 +327,7 @@
                   <mode>0700</mode>
                 </entry>
               </entries>
+              <beforeInstallation><file>${project.basedir}/packages/ha/control/preinst</file></beforeInstallation>
               <afterInstallation><file>${project.basedir}/packages/ha/control/postinst</file></afterInstallation>
               <beforeRemoval><file>${project.basedir}/packages/ha/control/prerm</file></beforeRemoval>
               <afterRemoval><file>${project.basedir}/packages/ha/control/postrm</file></afterRemoval>

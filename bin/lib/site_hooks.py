@@ -7,7 +7,6 @@ file or directory leads to a generated page that shows its content.
 import logging
 import posixpath
 import re
-import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -15,7 +14,6 @@ from typing import Any
 from mkdocs.structure.files import File, Files
 
 ROOT = Path(__file__).resolve().parents[2]
-MOVED = ROOT / "target/moved-pages"
 PAGES = ("README.md", "SECURITY.md", "CHANGELOG.md", "docs/README.md", "docs/*/**/*.md", "config-examples/**/README.md")
 IMAGES = (".png", ".svg")
 LANGUAGES = {".java": "java", ".json": "json", ".xml": "xml", ".yaml": "yaml", ".yml": "yaml"}
@@ -34,8 +32,7 @@ def on_files(files: Files, config: Any) -> Files:
     pending = [path.relative_to(ROOT).as_posix() for pattern in PAGES for path in ROOT.glob(pattern)]
     for page in sorted(set(pending) - set(navigation_pages(config["nav"]))):
         log.warning("%s is not in the navigation. Add it to 'nav' in mkdocs.yml.", page)
-    subprocess.run([ROOT / "packaging/moved-pages", MOVED / "docs"], check=True)
-    found = {page.relative_to(MOVED).as_posix() for page in MOVED.glob("docs/**/*.md")}
+    found: set[str] = set()
     while pending:
         name = pending.pop()
         if name not in found:
@@ -93,9 +90,8 @@ def site_link(page: str, link: str) -> str:
 
 def source(name: str) -> str:
     """Returns the Markdown of a page, or generates it for a linked source file or directory."""
-    for file in (ROOT / name, MOVED / name):
-        if file.is_file():
-            return file.read_text(encoding="utf-8")
+    if (ROOT / name).is_file():
+        return (ROOT / name).read_text(encoding="utf-8")
     title = name.removesuffix(".md")
     path = ROOT / title
     if path.is_dir():

@@ -374,25 +374,6 @@ class DoctorTest extends CommandTest {
   }
 
   @Test
-  void olderDaemonsAreNotChecked() throws IOException {
-    daemon()
-        .fail(
-            Endpoints.NODE_CHECKUP,
-            new ApiError(
-                ApiError.Kind.NOT_FOUND,
-                "no such endpoint",
-                "",
-                "",
-                "",
-                Optional.empty(),
-                List.of()));
-    bobHas(CheckState.UNCHECKED, Optional.empty(), "1.0", Optional.empty());
-    failover = Optional.empty();
-    Golden.check("doctor-older", doctor().out());
-    exitsWith(3, 3);
-  }
-
-  @Test
   void viewerNeverGetsOk() {
     ApiError denied =
         ApiError.of(

@@ -2,13 +2,11 @@ package ha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.FenceHistory;
 import ha.api.HistoryPage;
 import ha.api.OutageReport;
 import ha.api.Queries;
-import ha.api.RequestError;
 import ha.model.Incarnation;
 import ha.model.ResourceId;
 import ha.model.Term;
@@ -16,7 +14,6 @@ import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
-import ha.model.message.Code;
 import ha.model.outage.Availability;
 import ha.model.outage.Outage;
 import java.io.IOException;
@@ -132,18 +129,5 @@ class OutagesTest extends CommandTest {
         .doesNotContain("term");
     assertThat(run().width(120).hactl("history", "-o", "wide").out())
         .contains("term 1 began, leader alice, members alice  [term-began]");
-  }
-
-  @Test
-  void anOlderLeaderNeedsAnUpgrade() {
-    String message = "no such endpoint: GET /v1/outages";
-    for (Optional<Code> code :
-        List.of(Optional.of(RequestError.NO_SUCH_ENDPOINT.code()), Optional.<Code>empty())) {
-      daemon()
-          .fail(
-              Endpoints.OUTAGES,
-              new ApiError(ApiError.Kind.NOT_FOUND, message, "", "", "", code, List.of()));
-      assertThat(run().hactl("outages").err()).contains("older version", "hactl upgrade");
-    }
   }
 }

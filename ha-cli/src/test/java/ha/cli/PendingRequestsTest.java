@@ -2,10 +2,7 @@ package ha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.api.ApiError;
-import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
-import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.PlanSummary;
 import ha.api.StatusProblem;
@@ -60,16 +57,6 @@ class PendingRequestsTest extends CommandTest {
   void cancelTakesOneRequest() {
     assertThat(run().hactl("cancel", "restart/web", "move/web").err()).contains("only one request");
     assertThat(orders()).isEmpty();
-  }
-
-  @Test
-  void anOlderLeaderCannotCancel() {
-    daemon()
-        .fail(
-            Endpoints.PREVIEW,
-            new ApiError(Kind.USAGE, "unknown type", "", "", "", Optional.empty(), List.of()));
-
-    assertThat(run().hactl("cancel", "move/web").err()).contains("older version of the daemon");
   }
 
   @Test

@@ -5,7 +5,6 @@ import static ha.cli.Samples.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.NodeAttributes;
 import ha.api.job.JobMessages.JobAnswer;
@@ -125,18 +124,6 @@ class ReplaceServerTest extends CommandTest {
     assertThatThrownBy(init("--replace", "bob")::prepare).hasMessageContaining("confirmation");
     assertThat(output()).contains("Only bob has it.");
     assertThat(started()).isEmpty();
-  }
-
-  @Test
-  void anOlderFormatNamesTheLossesToo() throws SetupFailure {
-    daemon().fail(Endpoints.START_JOB, ApiError.upgradeRequired("no"));
-    clusterIs(Samples.withNode(Samples.healthy(), BOB, Standing.FENCED));
-    assertThatThrownBy(init("--replace", "bob")::prepare).hasMessageContaining("confirmation");
-    assertThat(output()).contains("Only bob has the snapshot 'before-upgrade' of web");
-
-    ReplaceOptions init = init("--replace", "bob", "--disk", "/dev/sdb", "--yes");
-    assertThat(init.prepare()).isTrue();
-    assertThat(init.commandForNewCode()).isEqualTo("hactl init --replace bob --disk /dev/sdb");
   }
 
   @Test

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** The failure cases of {@code hactl upgrade}. */
 class UpgradeTest extends CommandTest {
+  private String running = "1.2";
+
   @BeforeEach
   void newVersionIsInstalledOnAliceAndBob() {
     daemon()
@@ -34,9 +36,9 @@ class UpgradeTest extends CommandTest {
                     new TreeMap<>(
                         Map.of(
                             "version",
-                            "1.0",
+                            running,
                             "version.installed",
-                            query.node().equals(Samples.CAROL) ? "1.0" : "1.1")),
+                            query.node().equals(Samples.CAROL) ? running : "2.0")),
                     List.of(),
                     List.of()));
   }
@@ -85,8 +87,17 @@ class UpgradeTest extends CommandTest {
 
     assertThat(run.out())
         .isEqualTo(
-            "bob runs 1.0, installed version: 1.1\nalice runs 1.0, installed version: 1.1\n");
+            "bob runs 1.2, installed version: 2.0\nalice runs 1.2, installed version: 2.0\n");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
+    assertThat(orders()).isEmpty();
+  }
+
+  @Test
+  void anOlderReleaseGetsNoRollingUpgrade() {
+    running = "1.1.0";
+
+    assertThat(run().width(200).hactl("upgrade", "--yes").err())
+        .contains("bob runs version 1.1.0, which cannot be in one cluster with version 2.0");
     assertThat(orders()).isEmpty();
   }
 

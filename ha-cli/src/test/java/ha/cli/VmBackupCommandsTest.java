@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ApiError;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
-import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.PlanSummary;
 import ha.api.backup.BackupError;
@@ -23,7 +22,6 @@ import ha.model.backup.BackupSubject;
 import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.backup.StoredBackup;
 import ha.model.definition.DefinitionKeys;
-import ha.model.json.Json;
 import ha.model.key.Key;
 import ha.model.ledger.Revision;
 import java.io.IOException;
@@ -201,10 +199,6 @@ class VmBackupCommandsTest extends CommandTest {
   void oneCommandRemovesTheBackupsOfAFormerVm() {
     StoredBackup newer = StoredBackup.of("34".repeat(32), MANIFEST);
     daemon().on(Endpoints.BACKUPS, _ -> new BackupList("/mnt/nas", List.of(BACKUP, newer), false));
-
-    assertThat(run().hactl(words("remove --all web")).err()).contains("older than version 1.2");
-    String upgraded = Json.text(Samples.healthy()).replace("\"1.0\"", "\"1.2\"");
-    daemon().on(Endpoints.STATUS, _ -> Json.read(upgraded, ClusterStatus.class));
 
     assertThat(run().hactl(words("remove --all web")).err())
         .containsIgnoringWhitespaces("all 2 backups");

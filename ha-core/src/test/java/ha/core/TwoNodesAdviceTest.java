@@ -10,6 +10,7 @@ import ha.api.Explanation;
 import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.core.api.status.NodeProblems;
 import ha.core.api.view.QuorumProblems;
 import ha.core.api.view.QuorumProblems.FencingFailed;
 import ha.core.api.view.QuorumProblems.FencingPeer;
@@ -210,6 +211,19 @@ final class TwoNodesAdviceTest {
 
     assertThat(status(bus).node(BOB).orElseThrow().attributes())
         .containsExactly(Map.entry("connectivity", "2"));
+  }
+
+  @Test
+  void aDowngradeAfterTheFormatWasRaisedIsReported() {
+    Bus bus = running(ALICE, BOB);
+    bus.step(ALICE, new CoreEvent.AttributeSet("#installed", Optional.of("2.0.1")));
+    bus.step(BOB, new CoreEvent.AttributeSet("#installed", Optional.of("1.2.0")));
+    bus.pass(Duration.ofSeconds(1));
+
+    assertThat(status(bus).problems())
+        .filteredOn(problem -> problem.is(NodeProblems.InstalledVersionTooOld.class))
+        .extracting(problem -> problem.node().orElseThrow())
+        .containsExactly(BOB);
   }
 
   @Test

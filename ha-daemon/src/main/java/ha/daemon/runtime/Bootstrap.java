@@ -46,6 +46,7 @@ public record Bootstrap(
    * @throws StartupException if it is missing or invalid
    */
   static Bootstrap read(NodeConfig config, PersistentState stored) throws StartupException {
+    requireSupportedFormat(System.getProperty(FORMAT, String.valueOf(Build.NEWEST)));
     Optional<String> recorded = stored.definitions();
     if (recorded.isPresent()) {
       return of(recorded.get(), "stored configuration", false, RestoredStorage.NONE);
@@ -65,6 +66,15 @@ public record Bootstrap(
               + " ("
               + e.getClass().getSimpleName()
               + "); it is needed because this node has no stored configuration yet");
+    }
+  }
+
+  /** Ignoring the option would raise the format, which its user wants to prevent. */
+  static void requireSupportedFormat(String limit) throws StartupException {
+    if (!limit.matches("[1-9]\\d{0,3}") || Integer.parseInt(limit) < Build.OLDEST) {
+      throw new StartupException(
+          "-D%s=%s is not possible, because this version runs only in the formats %d to %d; correct or remove the option in /etc/default/had"
+              .formatted(FORMAT, limit, Build.OLDEST, Build.NEWEST));
     }
   }
 

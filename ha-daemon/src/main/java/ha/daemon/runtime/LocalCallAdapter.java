@@ -11,6 +11,7 @@ import ha.api.Product;
 import ha.api.RequestError;
 import ha.core.api.LocalHandlers;
 import ha.core.api.Routes;
+import ha.core.api.status.NodeProblems.InstalledVersionTooOld;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
 import ha.core.call.CallResult;
@@ -27,9 +28,11 @@ import ha.daemon.runtime.logging.RecentLog;
 import ha.daemon.runtime.loop.Loop;
 import ha.jobs.NodeServices;
 import ha.model.NodeName;
+import ha.model.Versions;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.system.TextFile;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
@@ -147,6 +150,13 @@ final class LocalCallAdapter implements LocalHandlers.HostCalls, AutoCloseable {
   public ApiReply restart(String author) {
     LOG.info("{} requested a restart of this daemon", author);
     try {
+      String installed = InstalledVersion.read();
+      int format = loop.view().format();
+      if (!Versions.supports(installed, format)) {
+        Message why = new InstalledVersionTooOld(config.node(), installed, format).message();
+        return ApiReply.failed(
+            DaemonError.DAEMON_RESTART_FAILED, why.text(), why.fixes().getFirst());
+      }
       DaemonUnit.restart();
       return ApiReply.ok(new Here(config.node()));
     } catch (IOException e) {
@@ -154,6 +164,9 @@ final class LocalCallAdapter implements LocalHandlers.HostCalls, AutoCloseable {
           DaemonError.DAEMON_RESTART_FAILED,
           config.node() + " cannot restart its daemon: " + e.getMessage(),
           Fix.run("systemctl", "restart", "had").after("on that node, run"));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return SILENT;
     }
   }
 

@@ -6,7 +6,6 @@ import static ha.daemon.secret.Wires.BOB;
 import static ha.daemon.secret.Wires.CAROL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.KeyRenewal;
 import ha.api.KeyRenewed;
@@ -214,27 +213,6 @@ class KeyChangeTest {
   void onlineNodeCannotBeSkipped() {
     assertThat(renew(ALICE, CAROL).body()).contains("carol is online and needs the key");
     assertThat(renew(ALICE, new NodeName("dave")).body()).contains("no node 'dave'");
-    allHaveOnly(old);
-  }
-
-  @Test
-  void anOlderDaemonIsNamedBeforeAnythingIsChanged() {
-    ApiReply unknown =
-        ApiReply.failed(
-            new ApiError(
-                ApiError.Kind.NOT_FOUND,
-                "no such endpoint: POST /v1/node-secrets",
-                "",
-                "",
-                "",
-                Optional.empty(),
-                List.of()));
-    SecretCalls calls =
-        alice(call ->
-            call.query().contains("bob")
-                ? CompletableFuture.completedFuture(unknown)
-                : wires.carry(call));
-    assertThat(renew(calls).body()).contains("bob runs an older version");
     allHaveOnly(old);
   }
 

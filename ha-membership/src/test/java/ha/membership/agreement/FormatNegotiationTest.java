@@ -138,6 +138,32 @@ final class FormatNegotiationTest {
     assertThat(bob.view().waitsFor()).endsWith(why);
   }
 
+  /** The new daemons have a majority, but their first term would exclude and fence the old one. */
+  @Test
+  void aPartialColdUpgradeWaitsForTheOldDaemon() {
+    World three = new World(5, Set.of(), "alice", "bob", "carol");
+    three.all().forEach(host -> host.build = new Build("1.1", 0, Build.OLDEST - 1));
+    three.startAll();
+    assertThat(three.runUntil(() -> three.together(three.all()), Duration.ofSeconds(5)))
+        .isPresent();
+    three.all().forEach(Host::crash);
+    three.host("alice").build = Host.NEW;
+    three.host("bob").build = Host.NEW;
+
+    three.startAll();
+    three.run(Duration.ofSeconds(20));
+
+    assertThat(three.all()).noneMatch(Host::mayAct);
+    assertThat(three.host("alice").view().waitsFor()).contains("had 1.1 on carol is too old");
+
+    three.host("carol").crash();
+    three.host("carol").build = Host.NEW;
+    three.host("carol").start();
+    assertThat(three.runUntil(() -> three.together(three.all()), Duration.ofSeconds(10)))
+        .isPresent();
+    assertThat(three.violations).isEmpty();
+  }
+
   /** Older daemons stored and sent no format number. */
   @Test
   void missingFormatNumberMeansFormatZero() {

@@ -15,6 +15,7 @@ import ha.api.job.VmHost.HypervisorFacts;
 import ha.api.job.VmHost.InspectedImage;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.StorageTarget;
+import ha.host.domain.VmRenderer;
 import ha.jobs.LeaderStep;
 import ha.jobs.TestLeader;
 import ha.model.NodeName;
@@ -100,9 +101,9 @@ final class CreateVmTest {
     assertThat(finish().step().orElseThrow().action()).isEqualTo(JobAction.WAIT_UNTIL_VM_STARTED);
     leader.states.put(List.of(new ResourceId("web"), ALICE), State.STARTED);
     assertThat(finish().state()).isEqualTo(JobState.DONE);
-    assertThat(leader.yaml())
-        .contains("depends-on: web-disk", "definition: |\n", "<source dev='/dev/drbd100'/>")
-        .contains("alice=192.168.9.1 bob=192.168.9.2", "# Must survive every edit.");
+    assertThat(leader.yaml()).contains("vms:\n  web:", "# Must survive every edit.");
+    assertThat(VmRenderer.render(leader.record.vms().getFirst()))
+        .contains("<source dev='/dev/drbd100'/>");
   }
 
   @Test
@@ -200,7 +201,9 @@ final class CreateVmTest {
     submit(false);
     assertThat(finish().state()).isEqualTo(JobState.DONE);
     assertThat(leader.record.override("target-role/web")).isPresent();
-    String mac = leader.yaml().replaceFirst("(?s).*(mac address='[^']+').*", "$1");
+    String mac =
+        VmRenderer.render(leader.record.vms().getFirst())
+            .replaceFirst("(?s).*(mac address='[^']+').*", "$1");
     assertRefused("already has a resource named 'web'");
 
     name = "second";

@@ -194,6 +194,15 @@ final class TestNode implements PowerSwitch, AutoCloseable {
     }
   }
 
+  /** Changes the installed version of a node that {@link #isOutdated} has prepared. */
+  void install(String version) {
+    try {
+      Files.writeString(site.directory(name).resolve("systemd/version"), version);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private void ended() {
     try {
       if (Files.deleteIfExists(site.directory(name).resolve("systemd/restart"))) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A new version is installed on all nodes, and one command activates it. */
 @Slow
 class UpgradeCommandTest {
-  private static final String OLD = "0.0.1";
+  private static final String OLD = "2.0-old";
 
   @RegisterExtension
   static final ClusterGuard GUARD =
@@ -46,5 +46,12 @@ class UpgradeCommandTest {
     }
     assertThat(cluster.hactl(home, "upgrade").said())
         .contains("every node runs the installed version");
+
+    cluster.node(home).install("1.2.0");
+    Tool.Result downgrade = cluster.hactl(home, "upgrade", "--yes");
+    assertThat(downgrade.said().replaceAll("\\s+", " "))
+        .contains("cannot read the cluster's format");
+    assertThat(cluster.awaitWhole().overrides()).isEmpty();
+    assertThat(cluster.starts()).isEqualTo(starts);
   }
 }

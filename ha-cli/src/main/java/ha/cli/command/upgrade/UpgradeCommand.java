@@ -69,6 +69,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     Session session = new Session(context);
     ClusterStatus status = session.status();
     List<OutdatedNode> outdated = OutdatedNode.in(status, session);
+    outdated.forEach(OutdatedNode::requireRollingUpgrade);
     if (!context.json()) {
       show(outdated);
     }
@@ -87,10 +88,10 @@ public final class UpgradeCommand implements Callable<Integer> {
       page.add(Line.GOOD.plus("every node runs the installed version"));
     }
     for (OutdatedNode node : outdated) {
-      String running = node.running().isEmpty() ? "an older version" : node.running();
+
       page.add(
           Line.of(Tone.STRONG, node.node().value())
-              .plus(" runs " + running + ", installed version: " + node.installed()));
+              .plus(" runs " + node.running() + ", installed version: " + node.installed()));
     }
     context.print(page);
   }

@@ -37,7 +37,7 @@ class SensorPollTest {
   private static final List<SensorReading> FANS =
       List.of(new SensorReading(Component.FAN, "Fan 1", Condition.OK, "", Optional.empty()));
   private static final Duration INTERVAL = Duration.ofSeconds(60);
-  private static final SensorReport HEALTHY = SensorReport.of(FANS);
+  private static final SensorReport HEALTHY = SensorReport.of(FANS).withParts(List.of(), List.of());
 
   private final List<Optional<String>> published = new ArrayList<>();
   private final SensorPoll poll = new SensorPoll(Runnable::run, published::add, second(0));

@@ -171,30 +171,20 @@ final class MessageAdapterTest {
   }
 
   @Test
-  void agreementMessagesAreCompressedOnlyIfThePeersHeartbeatsAllowIt() throws Exception {
+  void agreementMessagesAreCompressed() throws Exception {
     Queue<byte[]> heard = new ConcurrentLinkedQueue<>();
     Incarnation life = new Incarnation(1);
     PeerMessage message = new PeerMessage.Refuse(Term.NONE, Term.NONE, LONG.body());
     AgreementEffect.Send send = new AgreementEffect.Send(ASKED, life, message);
     try (MessageAdapter leader = leader();
-        Links other =
+        Links _ =
             Links.open(
                 config(ASKED, LEADER),
                 Thread.ofPlatform().daemon().factory(),
                 new Listener(heard))) {
       await().atMost(SOON).until(() -> leader.links().status().getFirst().up());
-      assertThat(arrival(leader, send, heard)).hasSizeGreaterThan(LONG.body().length());
-
-      byte[] packed =
-          await()
-              .atMost(SOON)
-              .until(
-                  () -> {
-                    other.beat(
-                        _ -> true, () -> CompactHeartbeat.write(life, CompactHeartbeatTest.FULL));
-                    return arrival(leader, send, heard);
-                  },
-                  payload -> payload.length < LONG.body().length() / 10);
+      byte[] packed = arrival(leader, send, heard);
+      assertThat(packed).hasSizeLessThan(LONG.body().length() / 10);
       assertThat(MessageAdapter.read(packed)).isEqualTo(new DaemonMessage.Peer(life, message));
     }
   }

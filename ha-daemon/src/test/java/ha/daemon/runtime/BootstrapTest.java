@@ -18,9 +18,19 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The first start after {@code hactl node restore}. */
-class RestoredBootstrapTest {
+/** The conditions under which the daemon refuses to start. */
+class BootstrapTest {
+  @ParameterizedTest
+  @ValueSource(strings = {"9", "0", "010", "ten", ""})
+  void neverIgnoresALimitOfTheFormat(String limit) throws StartupException {
+    Bootstrap.requireSupportedFormat("10");
+    assertThatThrownBy(() -> Bootstrap.requireSupportedFormat(limit))
+        .hasMessageContaining("/etc/default/had");
+  }
+
   @Test
   void neverStartsWithoutTheRestoredMarks(@TempDir Path directory) throws Exception {
     PersistentState empty = PersistentState.fresh(new Incarnation(1));
