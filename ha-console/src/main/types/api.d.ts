@@ -1,5 +1,4 @@
 // What the pages read of the API. The records in ha.api say what each field means.
-// Optional fields are absent in the answers of older daemons.
 
 type Instant = string;
 type AccessRole = "VIEWER" | "OPERATOR" | "ADMIN";
@@ -14,7 +13,7 @@ type Session = {
 type NodeConsole = { urls: string[] };
 type Duration = string;
 type Fix = { instruction: string; command: string[] };
-type ApiError = { kind: string; message: string; remedy: string; code?: string | null };
+type ApiError = { kind: string; message: string; fixes: Fix[]; code?: string | null };
 type SourcePosition = { file: string; line: number; column: number };
 
 type ClusterStatus = {
@@ -182,9 +181,8 @@ type StatusProblem = {
   since: Instant | null;
   next: string;
   nextAt: Instant | null;
-  remedy: string;
   code?: string | null;
-  fixes?: Fix[];
+  fixes: Fix[];
   needsAction?: boolean | null;
 };
 
@@ -424,10 +422,10 @@ type Answers = {
   "node-console": NodeConsole;
   explain: { answers: Answer[] };
   history: { events: HistoryEvent[]; more: boolean };
-  outages: { recording: boolean; outages: OutageItem[] };
+  outages: { outages: OutageItem[] };
   progress: { cursor: string; settled: boolean; events: ProgressLine[] };
   "what-if": WhatIf;
-  "fence-checks": { checks: FenceCheck[]; warnings?: { text: string; remedy: string }[] };
+  "fence-checks": { checks: FenceCheck[]; warnings?: { text: string; fixes: Fix[] }[] };
   "fence-history": { fencings: FenceRecord[] };
   "why-rebooted": { cause: string; at: Instant | null; verdict: string };
   dependencies: { dependencies: Dependency[]; more: boolean };

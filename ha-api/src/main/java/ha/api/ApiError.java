@@ -14,8 +14,6 @@ import java.util.Optional;
  * @param where the object or file position that has the error ({@code resource web}, {@code
  *     ha.yaml:12:3}), or empty
  * @param expected a description of the valid input, or empty
- * @param remedy the text of {@code fixes}
- * @param code absent in the answers of older daemons
  * @param fixes alternatives, the best one first
  * @param losses for the code {@code loss-not-allowed}: the losses that the request does not permit
  */
@@ -24,7 +22,6 @@ public record ApiError(
     String message,
     String where,
     String expected,
-    String remedy,
     Optional<Code> code,
     List<Fix> fixes,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ConfigLoss> losses) {
@@ -91,7 +88,7 @@ public record ApiError(
 
   public static ApiError of(Kind kind, Coded code, String message, Fix... fixes) {
     List<Fix> all = List.of(fixes);
-    return new ApiError(kind, message, "", "", Fix.text(all), Optional.of(code.code()), all);
+    return new ApiError(kind, message, "", "", Optional.of(code.code()), all);
   }
 
   public static ApiError of(RefusalCode code, String message, Fix... fixes) {

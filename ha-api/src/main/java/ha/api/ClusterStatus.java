@@ -29,11 +29,11 @@ import java.util.stream.Stream;
  * @param resources the top-level resources, in configuration order
  * @param overrides the active overrides; see {@link ha.model.ledger.OperatorOverride#expires}
  * @param problems most serious first
- * @param detection absent without a configuration, and from older daemons
- * @param down the services that should run and do not; empty from older daemons
+ * @param detection absent without a configuration
+ * @param down the services that should run and do not
  * @param failover absent without a leader, in a one-node cluster, and just after a leader election
  * @param backups empty if no repository is configured
- * @param protection absent without a leader, and from older daemons
+ * @param protection absent without a leader
  */
 public record ClusterStatus(
     Instant at,
@@ -149,8 +149,7 @@ public record ClusterStatus(
    * @param total the votes of all nodes
    * @param reason one sentence that explains the state
    * @param takeover present without quorum, if {@code takeover-window} applies to a volume
-   * @param tieBreakerSuspended whether two servers currently do without their witness or fence
-   *     disk; absent from older daemons
+   * @param tieBreakerSuspended whether two servers currently do without their witness or fence disk
    */
   public record QuorumStatus(
       boolean held,
@@ -178,15 +177,13 @@ public record ClusterStatus(
    * @param nodes the missing nodes
    * @param since when the wait began (UTC)
    * @param text what is waited for, one sentence
-   * @param wayOut how to end the wait if the nodes do not appear
-   * @param problem the same information with its code and typed fixes; absent from older daemons
+   * @param problem the same information with its code and typed fixes
    * @param lostPeer the other one of two servers, if this node has lost it and is going to fence it
    */
   public record Waiting(
       List<NodeName> nodes,
       Instant since,
       String text,
-      String wayOut,
       Optional<StatusProblem> problem,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<NodeName> lostPeer) {
     public Waiting {
@@ -194,19 +191,13 @@ public record ClusterStatus(
     }
 
     public Waiting(
-        List<NodeName> nodes,
-        Instant since,
-        String text,
-        String wayOut,
-        Optional<StatusProblem> problem) {
-      this(nodes, since, text, wayOut, problem, Optional.empty());
+        List<NodeName> nodes, Instant since, String text, Optional<StatusProblem> problem) {
+      this(nodes, since, text, problem, Optional.empty());
     }
 
     /** How to end the wait: alternatives, the best one first. */
     public List<Fix> fixes() {
-      return problem
-          .map(StatusProblem::fixes)
-          .orElse(wayOut.isEmpty() ? List.of() : List.of(Fix.advice(wayOut)));
+      return problem.map(StatusProblem::fixes).orElse(List.of());
     }
   }
 
@@ -217,7 +208,7 @@ public record ClusterStatus(
    * @param since when it went down (UTC)
    * @param node where it last ran
    * @param needsAction whether it is expected to stay down until an administrator acts
-   * @param frozen true if it still runs but cannot write; absent from older daemons
+   * @param frozen true if it still runs but cannot write
    */
   public record DownService(
       ResourceId service,

@@ -6,6 +6,7 @@ import ha.model.ResourceId;
 import ha.model.message.Code;
 import ha.model.message.Coded;
 import ha.model.message.Fix;
+import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import java.time.Instant;
@@ -14,14 +15,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A problem that the status shows. The components from {@code code} on are absent or empty in the
- * answers of older daemons; {@link ProblemKind} describes them.
+ * A problem that the status shows. {@link Message} describes its texts.
  *
  * @param text what is wrong, one sentence
  * @param since when it started (UTC)
  * @param next what the cluster does about it automatically; empty if nothing
  * @param nextAt when it does so at the latest (UTC)
- * @param remedy the text of {@code fixes}
  */
 public record StatusProblem(
     Problem.Severity severity,
@@ -31,7 +30,6 @@ public record StatusProblem(
     Optional<Instant> since,
     String next,
     Optional<Instant> nextAt,
-    String remedy,
     Optional<Code> code,
     SortedMap<String, String> fields,
     List<Fix> fixes,
@@ -47,20 +45,20 @@ public record StatusProblem(
       Optional<ResourceId> resource,
       Optional<NodeName> node,
       ProblemKind kind) {
+    Message message = kind.message();
     return new StatusProblem(
         severity,
         resource,
         node,
-        kind.text(),
+        message.text(),
         Optional.empty(),
-        kind.message().next(),
+        message.next(),
         Optional.empty(),
-        Fix.text(kind.message().fixes()),
         Optional.of(kind.code()),
         kind.fields(),
-        kind.message().fixes(),
-        Optional.of(kind.message().subject()).filter(subject -> !subject.isEmpty()),
-        Optional.of(kind.message().needsAction()));
+        message.fixes(),
+        Optional.of(message.subject()).filter(subject -> !subject.isEmpty()),
+        Optional.of(message.needsAction()));
   }
 
   /** A problem of one node. */
@@ -73,12 +71,17 @@ public record StatusProblem(
     return of(severity, Optional.empty(), Optional.empty(), kind);
   }
 
+  /** The fixes as one text. */
+  public String remedy() {
+    return Fix.text(fixes);
+  }
+
   /** Whether this problem is of that kind. */
   public boolean is(Class<? extends ProblemKind> kind) {
     return code.equals(Optional.of(Coded.of(kind)));
   }
 
-  /** Whether an administrator must act. Older daemons show that by naming no next step. */
+  /** Whether an administrator must act. */
   public boolean requiresAction() {
     return needsAction.orElse(next.isEmpty());
   }
@@ -98,7 +101,6 @@ public record StatusProblem(
         since,
         step,
         Optional.empty(),
-        remedy,
         code,
         fields,
         fixes,
@@ -115,7 +117,6 @@ public record StatusProblem(
         start,
         next,
         nextAction,
-        remedy,
         code,
         fields,
         fixes,
@@ -149,7 +150,6 @@ public record StatusProblem(
         since,
         next,
         nextAt,
-        Fix.text(others),
         code,
         fields,
         others,

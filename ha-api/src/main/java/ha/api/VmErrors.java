@@ -37,10 +37,6 @@ public final class VmErrors {
         VolumeError.VM_NOT_RUNNING, name + " is not running", Fix.hactl("explain", name));
   }
 
-  public static ApiError upgradeRequired() {
-    return ApiError.upgradeRequired("this change of a VM is not supported");
-  }
-
   public static ApiError notTyped(ResourceId name) {
     return ApiError.of(
         VolumeError.VM_UNSUPPORTED,

@@ -6,6 +6,7 @@ import ha.api.ApiError.Kind;
 import ha.api.Queries.OfResource;
 import ha.model.ResourceId;
 import ha.model.ledger.Revision;
+import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,9 +70,8 @@ class ApiClientTest {
                   "no resource weg",
                   "",
                   "one of: web",
-                  "hactl status",
                   Optional.empty(),
-                  List.of()));
+                  List.of(Fix.advice("hactl status"))));
     }
   }
 

@@ -14,6 +14,7 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.SourcePosition;
 import ha.model.ledger.Revision;
+import ha.model.message.Fix;
 import ha.model.plan.Problem;
 import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.syntax.Finding.Severity;
@@ -253,10 +254,9 @@ class ApplyTest extends CommandTest {
             Optional.empty(),
             "it is tried there again",
             Optional.empty(),
-            "mend the cause, then: hactl cleanup mail",
             Optional.empty(),
             new TreeMap<>(),
-            List.of(),
+            List.of(Fix.advice("mend the cause, then: hactl cleanup mail")),
             Optional.empty(),
             Optional.empty());
     ClusterStatus after =
@@ -308,7 +308,6 @@ class ApplyTest extends CommandTest {
             Optional.empty(),
             "",
             Optional.empty(),
-            "",
             Optional.empty(),
             new TreeMap<>(),
             List.of(),

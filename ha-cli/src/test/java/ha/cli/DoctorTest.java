@@ -338,7 +338,6 @@ class DoctorTest extends CommandTest {
                 Optional.empty(),
                 "",
                 Optional.empty(),
-                "",
                 Optional.of(code),
                 new TreeMap<>(),
                 List.of(),

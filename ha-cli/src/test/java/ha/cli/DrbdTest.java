@@ -24,6 +24,7 @@ import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.message.Fix;
 import ha.model.plan.Problem;
 import ha.model.snapshot.Standing;
 import java.io.IOException;
@@ -221,9 +222,8 @@ class DrbdTest extends CommandTest {
                 "may be connected again",
                 "",
                 "",
-                "wait",
                 Optional.empty(),
-                List.of()));
+                List.of(Fix.advice("wait"))));
     Run run =
         drbdadm(script).hactl("drbd", "fence-peer", "r0", "--peer", "bob", "--timeout", "20s");
 
@@ -308,9 +308,8 @@ class DrbdTest extends CommandTest {
                 "bob is the one that goes on",
                 "",
                 "",
-                "status",
                 Optional.empty(),
-                List.of()));
+                List.of(Fix.advice("status"))));
     Run run = run().hactl("drbd", "fence-peer", "r0", "--peer", "bob", "--timeout", "1s");
 
     assertThat(run.code()).isEqualTo(ExitCode.REFUSED);

@@ -108,7 +108,7 @@ final class FakeDaemon implements AutoCloseable {
   }
 
   private static Reply<?> failed(Kind kind, String message) {
-    return new Reply.Failed<>(new ApiError(kind, message, "", "", "", Optional.empty(), List.of()));
+    return new Reply.Failed<>(new ApiError(kind, message, "", "", Optional.empty(), List.of()));
   }
 
   private static byte[] read(SocketChannel client) throws IOException {

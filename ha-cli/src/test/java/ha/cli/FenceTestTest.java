@@ -16,6 +16,7 @@ import ha.api.StatusProblem;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.message.Fix;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.plan.Problem.Severity;
 import java.io.IOException;
@@ -124,10 +125,9 @@ class FenceTestTest extends CommandTest {
                 Optional.empty(),
                 "",
                 Optional.empty(),
-                "set 'fence-delay",
                 Optional.empty(),
                 new TreeMap<>(),
-                List.of(),
+                List.of(Fix.advice("set 'fence-delay")),
                 Optional.empty(),
                 Optional.empty()));
     return List.of(fence);

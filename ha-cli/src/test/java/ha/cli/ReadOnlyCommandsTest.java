@@ -243,7 +243,7 @@ class ReadOnlyCommandsTest extends CommandTest {
         .fail(
             Endpoints.STATUS,
             new ApiError(
-                ApiError.Kind.NO_QUORUM, "nobody leads", "", "", "", Optional.empty(), List.of()));
+                ApiError.Kind.NO_QUORUM, "nobody leads", "", "", Optional.empty(), List.of()));
     assertThat(run().hactl("metrics").out())
         .contains("\nha_cluster_scrape_success{collector=\"pacemaker\"} 0\n");
   }
@@ -366,7 +366,6 @@ class ReadOnlyCommandsTest extends CommandTest {
                     Optional.empty(),
                     "",
                     Optional.empty(),
-                    "",
                     Optional.empty(),
                     new TreeMap<>(),
                     List.of(),

@@ -8,6 +8,7 @@ import ha.api.Endpoints;
 import ha.api.NodeFacts;
 import ha.model.NodeName;
 import ha.model.ledger.Revision;
+import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,9 +56,8 @@ class ReportTest extends CommandTest {
                 "nobody leads",
                 "",
                 "",
-                "hactl status",
                 Optional.empty(),
-                List.of()));
+                List.of(Fix.advice("hactl status"))));
     Path file = directory.resolve("r.tar.gz");
 
     Run run = run().hactl("report", "--output", file.toString());

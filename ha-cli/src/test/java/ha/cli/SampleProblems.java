@@ -3,6 +3,7 @@ package ha.cli;
 import ha.api.StatusProblem;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.message.Fix;
 import ha.model.plan.Problem.Severity;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
 final class SampleProblems {
   private SampleProblems() {}
 
-  /** A problem as a released daemon reports it. */
+  /** A problem with only its texts. */
   static StatusProblem withoutCode(
       Severity severity,
       Optional<ResourceId> resource,
@@ -30,10 +31,9 @@ final class SampleProblems {
         since,
         next,
         nextAt,
-        remedy,
         Optional.empty(),
         new TreeMap<>(),
-        List.of(),
+        remedy.isEmpty() ? List.of() : List.of(Fix.advice(remedy)),
         Optional.empty(),
         Optional.empty());
   }

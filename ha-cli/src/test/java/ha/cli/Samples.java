@@ -132,14 +132,6 @@ final class Samples {
     String why = "just started; waiting for bob, which may know what this node does not";
     String wayOut = "start bob; or, if it is certainly off: hactl quorum force --off bob";
     Instant since = ago(Duration.ofMinutes(3));
-    QuorumStatus quorum =
-        new QuorumStatus(
-            false,
-            1,
-            2,
-            2,
-            why,
-            Optional.of(new Waiting(List.of(BOB), since, why, wayOut, Optional.empty())));
     StatusProblem problem =
         SampleProblems.withoutCode(
             Severity.ERROR,
@@ -150,6 +142,14 @@ final class Samples {
             "goes on by itself when they appear",
             Optional.empty(),
             wayOut);
+    QuorumStatus quorum =
+        new QuorumStatus(
+            false,
+            1,
+            2,
+            2,
+            why,
+            Optional.of(new Waiting(List.of(BOB), since, why, Optional.of(problem))));
 
     NodeStatus joining =
         new NodeStatus(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
+import ha.model.message.Fix;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -34,9 +35,8 @@ class SetupTest extends CommandTest {
                 "no definitions were applied yet",
                 "",
                 "",
-                "hactl config history",
                 Optional.empty(),
-                List.of()));
+                List.of(Fix.advice("hactl config history"))));
     String config = directory().resolve("had.yaml").toString();
     Run run = run().hactl((command + " --config " + config).split(" "));
     assertThat(run.err())

@@ -17,6 +17,7 @@ import ha.model.hardware.SensorReading.Component;
 import ha.model.hardware.SensorReading.Condition;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
+import ha.model.message.Fix;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
 import java.io.IOException;
@@ -248,10 +249,9 @@ class StatusGoldenTest {
             Optional.empty(),
             "it is tried there again",
             Optional.of(at),
-            "hactl cleanup vip --node alice",
             Optional.empty(),
             new TreeMap<>(),
-            List.of(),
+            List.of(Fix.advice("hactl cleanup vip --node alice")),
             Optional.empty(),
             Optional.empty());
     ClusterStatus s = Samples.healthy();

@@ -12,6 +12,7 @@ import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.message.Fix;
 import ha.model.snapshot.Standing;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,12 @@ class UpgradeTest extends CommandTest {
         .fail(
             Endpoints.RESTART_DAEMON,
             new ApiError(
-                Kind.REFUSED, why, "", "", "restart it by hand", Optional.empty(), List.of()));
+                Kind.REFUSED,
+                why,
+                "",
+                "",
+                Optional.empty(),
+                List.of(Fix.advice("restart it by hand"))));
 
     Run run = run().width(200).hactl("upgrade", "--yes", "--timeout", "1s");
 

@@ -70,12 +70,7 @@ final class QuorumText {
           problem(view, missing, age, diagnosis).withTimes(Optional.of(since), Optional.empty());
       Waiting waiting =
           new Waiting(
-              missing,
-              since,
-              problem.text(),
-              problem.remedy(),
-              Optional.of(problem),
-              lostPeer(view, diagnosis));
+              missing, since, problem.text(), Optional.of(problem), lostPeer(view, diagnosis));
       return new QuorumStatus(
           false,
           votes,

@@ -43,12 +43,7 @@ record TakeoverText(NodeName self, Controller controller, Instant wall) {
                                 problem(p, s).withTimes(Optional.of(former.since()), s.resumes()))))
             .map(p ->
                 new Waiting(
-                    former.nodes(),
-                    former.since(),
-                    p.text(),
-                    p.remedy(),
-                    Optional.of(p),
-                    former.lostPeer()))
+                    former.nodes(), former.since(), p.text(), Optional.of(p), former.lostPeer()))
             .orElse(former);
     return new QuorumStatus(
         false,

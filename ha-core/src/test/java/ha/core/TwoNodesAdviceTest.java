@@ -25,6 +25,7 @@ import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
+import ha.model.message.Fix;
 import ha.model.plan.Answer;
 import ha.policy.Scheduler;
 import java.time.Duration;
@@ -69,7 +70,7 @@ final class TwoNodesAdviceTest {
   }
 
   private static String wayOut(Bus bus) {
-    return status(bus).quorum().waiting().orElseThrow().wayOut();
+    return Fix.text(status(bus).quorum().waiting().orElseThrow().fixes());
   }
 
   private static void order(Bus bus, Order order) {

@@ -54,11 +54,6 @@ public interface ClusterYaml {
     }
   }
 
-  /** False if a daemon may be too old for a key in this configuration. */
-  default boolean supports(String text) {
-    return true;
-  }
-
   /** The reasons against adding a node with this name. */
   List<PreflightIssue> against(String node) throws SetupFailure;
 

@@ -32,7 +32,6 @@ public final class SetupFailure extends Exception {
 
   public ApiError error() {
     List<Fix> fixes = remedy().isEmpty() ? List.of() : List.of(Fix.advice(remedy()));
-    return new ApiError(
-        ApiError.Kind.REFUSED, issue.cause(), "", "", remedy(), issue.code(), fixes);
+    return new ApiError(ApiError.Kind.REFUSED, issue.cause(), "", "", issue.code(), fixes);
   }
 }

@@ -32,15 +32,13 @@ public final class WatchdogLevel {
   }
 
   /** The same for a fence disk in a file on a NAS. */
-  public static String addTo(String text, NfsShare share, String file, boolean allowsNfs4)
-      throws SetupFailure {
+  public static String addTo(String text, NfsShare share, String file) throws SetupFailure {
     return addTo(
         text,
         "nas",
         DeviceTrait.MESSAGE_DISK,
-        "agent: disk, nfs: \"%s\", device: %s%s"
-            .formatted(
-                share, file, allowsNfs4 ? "" : ", " + NfsShare.VERSION_4_PARAMETER + ": false"));
+        "agent: disk, nfs: \"%s\", device: %s, %s: false"
+            .formatted(share, file, NfsShare.VERSION_4_PARAMETER));
   }
 
   /**

@@ -41,7 +41,6 @@ fence-devices:
 
   @TempDir Path root;
   private String yaml = PAIR;
-  private boolean upgrading;
 
   @Test
   void setsUpAShareOnce() throws Exception {
@@ -73,14 +72,6 @@ fence-devices:
         root.resolve("proc/self/mounts"), "nas:/ " + SHARE.mountPoint() + " nfs4 rw 0 0\n");
     assertThatThrownBy(() -> nas.addTo(this, Instant.EPOCH))
         .hasMessageContaining("with NFS version 3");
-  }
-
-  @Test
-  void aConfigurationThatAnOlderDaemonCanReadStillAllowsVersion4() throws Exception {
-    upgrading = true;
-    serving("vers=3").addTo(this, Instant.EPOCH);
-    assertThat(yaml).doesNotContain(NfsShare.VERSION_4_PARAMETER);
-    assertThat(DiskDeviceFactory.allowsNfs4(device())).isTrue();
   }
 
   @Test
@@ -123,11 +114,6 @@ fence-devices:
   public void write(YamlChange change, String why) {
     assertThat(change.before()).isEqualTo(yaml);
     yaml = change.after();
-  }
-
-  @Override
-  public boolean supports(String text) {
-    return !upgrading;
   }
 
   @Override

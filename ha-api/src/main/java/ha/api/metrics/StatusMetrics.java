@@ -99,7 +99,6 @@ final class StatusMetrics {
     }
   }
 
-  /** Older daemons report no codes. */
   private static void problem(StatusProblem problem, MetricFamily family) {
     String resource = problem.resource().map(ResourceId::base).orElse("");
     String node = problem.node().map(NodeName::value).orElse("");

@@ -255,7 +255,7 @@ public final class InitCommand implements Callable<Integer> {
     String name = joined.get();
     SetupCheck check = new SetupCheck(context, server.questions());
     check.awaitWhole();
-    if (wasAlone || replacement.mustGrantVote(name)) {
+    if (wasAlone) {
       cluster.change(name + " gets its vote", new SecondVote(name)::grantedIn);
     }
     if (cluster.inForce() && settings.fencing() == FenceMethod.BMC) {

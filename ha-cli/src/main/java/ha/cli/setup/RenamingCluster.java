@@ -1,18 +1,14 @@
 package ha.cli.setup;
 
-import ha.api.ApplyAnswer;
-import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.api.job.VolumeRequest;
 import ha.cli.CommandFailure;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
 import ha.model.NodeName;
-import ha.model.Phrases;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.vm.VmRecord;
-import ha.model.yaml.syntax.Finding;
 import ha.setup.ClusterYaml;
 import ha.setup.NodeRename;
 import ha.setup.SetupFailure;
@@ -22,12 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/**
- * A running cluster as it will be when a server has taken over the entry of another one.
- *
- * @param recorded whether the replacement is a job
- */
-record RenamingCluster(RunningCluster cluster, NodeRename rename, Revision base, boolean recorded)
+/** A running cluster as it will be when a server has taken over the entry of another one. */
+record RenamingCluster(RunningCluster cluster, NodeRename rename, Revision base)
     implements ClusterYaml {
   @Override
   public String read() throws SetupFailure {
@@ -39,31 +31,8 @@ record RenamingCluster(RunningCluster cluster, NodeRename rename, Revision base,
    */
   @Override
   public void write(YamlChange change, String why) throws SetupFailure {
-    if (recorded) {
-      admit(change.after());
-      return;
-    }
-    ApplyAnswer answer =
-        cluster
-            .session()
-            .ask(
-                Endpoints.APPLY,
-                new ApplyRequest(
-                    "cluster.yaml",
-                    change.after(),
-                    false,
-                    Optional.of(base.number()),
-                    rename.to() + " replaces " + rename.from()));
-    if (!answer.valid()) {
-      throw new SetupFailure(
-          SetupCode.SETUP_CONFIG_INVALID,
-          Phrases.list(answer.findings().stream().map(Finding::message).toList()),
-          "hactl config edit");
-    }
-  }
-
-  private void admit(String text) throws SetupFailure {
-    var request = new VolumeRequest.AdmitSuccessor(new NodeName(rename.to()), base.number(), text);
+    var request =
+        new VolumeRequest.AdmitSuccessor(new NodeName(rename.to()), base.number(), change.after());
     try {
       new JobStarter(cluster.context(), new JobOptions()).send(request, false);
     } catch (CommandFailure e) {

@@ -1,8 +1,6 @@
 package ha.cli.setup;
 
 import ha.api.ApiError;
-import ha.api.ApplyAnswer;
-import ha.api.ApplyRequest;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.KeyAcceptance;
@@ -10,7 +8,6 @@ import ha.api.NodeKeyList;
 import ha.api.NodeStatus;
 import ha.api.Queries;
 import ha.api.Reply;
-import ha.api.RequestError;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -111,16 +108,6 @@ final class RunningCluster implements ClusterYaml {
   @Override
   public String read() {
     return session.revision(Optional.empty()).yaml();
-  }
-
-  /** The cluster can be kept at an older format although all daemons are new. */
-  @Override
-  public boolean supports(String text) {
-    ApplyRequest dryRun = new ApplyRequest("cluster.yaml", text, true, Optional.empty(), "");
-    return !session.status().midUpgrade()
-        && !(session.attempt(Endpoints.APPLY, dryRun)
-                instanceof Reply.Failed<ApplyAnswer>(ApiError error)
-            && error.is(RequestError.UPGRADE_REQUIRED));
   }
 
   @Override

@@ -222,8 +222,6 @@ record NodesView(ClusterStatus status, boolean wide) {
     long versions = status.nodes().stream().flatMap(n -> n.version().stream()).distinct().count();
     return versions < 2
         ? Line.EMPTY
-        : node.version()
-            .map(v -> Line.of(Tone.WARNING, v.isEmpty() ? "older daemon version" : "had " + v))
-            .orElse(Line.EMPTY);
+        : node.version().map(v -> Line.of(Tone.WARNING, "had " + v)).orElse(Line.EMPTY);
   }
 }

@@ -1,7 +1,6 @@
 package ha.cli.status;
 
 import ha.api.ClusterStatus;
-import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.ClusterStatus.Waiting;
 import ha.api.StatusProblem;
 import ha.cli.text.Line;
@@ -9,6 +8,7 @@ import ha.cli.text.Page;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.Phrases;
+import ha.model.message.Fix;
 import ha.model.plan.Problem.Severity;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -18,24 +18,11 @@ import java.util.function.Supplier;
 public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
   /** Puts them on {@code page}; nothing if there are none. */
   public void onto(Page page) {
-    QuorumStatus quorum = status.quorum();
-    if (status.problems().isEmpty() && quorum.held()) {
+    if (status.problems().isEmpty()) {
       return;
     }
     page.heading("Problems");
-    // Newer daemons list the missing quorum among the problems, with a code.
-    boolean listed = quorum.held() || quorum.waiting().flatMap(Waiting::problem).isPresent();
-    if (!listed) {
-      noQuorum(page, quorum);
-    }
-    status.problems().stream()
-        .filter(problem -> listed || !problem.text().equals(quorum.reason()))
-        .forEach(problem -> show(page, problem));
-  }
-
-  private void noQuorum(Page page, QuorumStatus quorum) {
-    title(page, Severity.ERROR, Line.of("no quorum: " + quorum.reason()));
-    quorum.waiting().ifPresent(waiting -> waiting(page, waiting));
+    status.problems().forEach(problem -> show(page, problem));
   }
 
   /** Prints the requirements for quorum below the reason for its loss. */
@@ -46,7 +33,7 @@ public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
     if (!waiting.text().equals(status.quorum().reason())) {
       detail(page, "", Line.of(waiting.text()));
     }
-    detail(page, "do", Line.of(Tone.COMMAND, waiting.wayOut()));
+    detail(page, "do", Line.of(Tone.COMMAND, Fix.text(waiting.fixes())));
   }
 
   /** Puts one problem on {@code page}. */

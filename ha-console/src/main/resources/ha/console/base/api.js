@@ -1,5 +1,7 @@
 // Calls of the daemon that served this page.
 
+import { fixesText } from "./commands.js";
+
 /** No foreign page can send this along with our cookie. */
 const HEADERS = { "X-Ha-Console": "1" };
 
@@ -8,11 +10,11 @@ const PATIENCE_MS = 50_000;
 
 /** A call that was not answered as wanted, in the daemon's words. */
 export class Refusal extends Error {
-  /** @param {number} status of HTTP; 0: no answer @param {Partial<ApiError>} error */
+  /** @param {number} status of HTTP; 0: no answer @param {Partial<ApiError> & { remedy?: string }} error */
   constructor(status, error) {
     super(error.message ?? `the daemon returned HTTP status ${status}`);
     this.status = status;
-    this.remedy = error.remedy ?? "";
+    this.remedy = error.remedy ?? fixesText(error.fixes ?? []);
     this.code = error.code;
   }
 }

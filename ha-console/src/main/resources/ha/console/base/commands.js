@@ -205,3 +205,11 @@ export const shellLine = (words, program = "hactl") =>
   [program, ...words]
     .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
     .join(" ");
+
+/** Alternative fixes as one text. @param {Fix[]} fixes */
+export const fixesText = (fixes) =>
+  fixes
+    .map(({ instruction, command: [program, ...words] }) =>
+      [instruction, program && shellLine(words, program)].filter(Boolean).join(": "),
+    )
+    .join("; or ");

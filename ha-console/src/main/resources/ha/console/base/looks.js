@@ -83,7 +83,7 @@ export function fencingLook({ fenceDevices }) {
     : look("ok", "can be fenced");
 }
 
-/** An older daemon reports no identity. @param {{ identity?: FenceIdentity | null }} device */
+/**  @param {{ identity?: FenceIdentity | null }} device */
 export const proofOf = ({ identity }) => identity?.proof ?? "UNPROVEN";
 
 const STATES = {

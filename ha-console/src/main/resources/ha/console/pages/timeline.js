@@ -1,7 +1,7 @@
 // The history and the outages of a period.
 
 import { useAnswer } from "../base/answer.js";
-import { get, Refusal } from "../base/api.js";
+import { get } from "../base/api.js";
 import { counted, el, h, useState } from "../base/dom.js";
 import { allVms, ownVolumes } from "../base/looks.js";
 import { lastVisit } from "../base/preferences.js";
@@ -148,9 +148,6 @@ function Drawing({ asked, events, outages, nodes, start, zoomed, setZoomed }) {
 
 /** @param {{ report: import("../base/answer.js").Asked<Answers["outages"]>, outages: OutageItem[] }} props */
 function Outages({ report, outages }) {
-  // An older leader does not know this route.
-  if (report.refusal instanceof Refusal && report.refusal.status === 404)
-    return nothing("Outages are recorded once all nodes are upgraded.");
   return answered(report, (answer) => h(OutageTable, { outages, report: answer }));
 }
 

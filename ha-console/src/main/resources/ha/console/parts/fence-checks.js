@@ -2,6 +2,7 @@
 
 import { useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
+import { fixesText } from "../base/commands.js";
 import { el } from "../base/dom.js";
 import { proofOf } from "../base/looks.js";
 import { nodeLink } from "../base/route.js";
@@ -80,7 +81,7 @@ export function FenceChecks({ name }) {
             ),
           ),
         ),
-        ...warnings.map(({ text, remedy }) => el("p", signed("doubtful", `${text}; ${remedy}`))),
+        ...warnings.map(({ text, fixes }) => el("p", signed("doubtful", `${text}; ${fixesText(fixes)}`))),
       ];
     },
   );

@@ -59,7 +59,6 @@ export const phasesText = (item) =>
 
 /** @param {{ outages: OutageItem[], report: Answers["outages"] }} props */
 export function OutageTable({ outages, report }) {
-  if (!report.recording) return nothing("Outages are recorded once all nodes are upgraded.");
   if (!outages.length) return nothing("No outages in this period.");
   return table(
     ["Service", "Start", "Duration", "Cause", "Result"],

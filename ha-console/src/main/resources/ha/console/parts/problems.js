@@ -32,8 +32,7 @@ export function Problems({ problems }) {
 function problem(p) {
   const grave = p.severity === "ERROR";
   const next = p.next || (grave && "nothing happens automatically; an administrator must act");
-  // An older leader sends only the text of its fixes.
-  const fixes = p.fixes?.length ? p.fixes.map(advice) : [p.remedy].filter(Boolean);
+  const fixes = p.fixes.map(advice);
   const about = [
     p.since && ago(p.since),
     p.resource && resourceLink(p.resource),
@@ -44,7 +43,7 @@ function problem(p) {
     "li",
     sign(grave ? "bad" : "doubtful"),
     el("div.what", el("strong", p.text), el("span.faint", joined(about.filter(Boolean), " · "))),
-    (next || p.remedy) &&
+    (next || fixes.length > 0) &&
       el(
         "dl.facts",
         next && [

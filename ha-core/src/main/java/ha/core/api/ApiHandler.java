@@ -130,7 +130,7 @@ public final class ApiHandler {
     List<ApiEffect> out = new ArrayList<>();
     Optional<Endpoint<?, ?>> endpoint = call.endpoint();
     if (endpoint.isEmpty()) {
-      // Daemons of format 4 match on the start of this message.
+
       String message = "no such endpoint: " + call.method() + " " + call.path();
       answer(number, ApiReply.failed(RequestError.NO_SUCH_ENDPOINT, message), out);
     } else if (endpoint.get().equals(Endpoints.PROGRESS)) {

@@ -60,7 +60,7 @@ public record FormerEnd(
         openOrder(lines)
             .filter(n -> last.at().isBefore(n.at().plus(LONGEST_LATENCY)))
             .filter(n -> !n.boot().equals(boot) || !n.order().orElseThrow().init().equals(init));
-    // Older daemons cannot read these kinds.
+    // The open order has these facts.
     lines.removeIf(
         n -> n.kind() == Note.Kind.POWER_OFF_BEGINS || n.kind() == Note.Kind.POWER_OFF_ENDED);
     int drop = Math.max(0, lines.size() - NOTES);

@@ -143,8 +143,7 @@ public abstract class HandlerScene {
   }
 
   protected ApiView alone() {
-    Waiting waiting =
-        new Waiting(List.of(BOB), AT, "bob is not heard", "start bob", Optional.empty());
+    Waiting waiting = new Waiting(List.of(BOB), AT, "bob is not heard", Optional.empty());
     return new ApiView(
         AT,
         ALICE,

@@ -118,7 +118,7 @@ final class AlertPeers {
     return Optional.of(DeliveryException.unreached(why));
   }
 
-  /** How a relay reports a failure. Older daemons always report {@code REFUSED}. */
+  /** How a relay reports a failure. */
   static ApiError.Kind errorKind(DeliveryException.Fault fault) {
     return switch (fault) {
       case RECIPIENT -> ApiError.Kind.REFUSED;

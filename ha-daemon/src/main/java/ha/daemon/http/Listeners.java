@@ -5,6 +5,7 @@ import ha.core.api.LocalHandlers;
 import ha.core.api.Routes;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiReply;
+import ha.core.call.Format10Replies;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ConsoleAccess;
 import ha.model.vm.VmRecord;
@@ -25,6 +26,7 @@ public final class Listeners implements LocalHandlers.ConsoleCalls, AutoCloseabl
   private final NodeConfig config;
   private final ListenerBackend backend;
   private final ApiServer socket;
+  private volatile int format;
   private volatile Definitions definitions;
 
   /** Empty until the loop has read the replicated log. */
@@ -61,7 +63,13 @@ public final class Listeners implements LocalHandlers.ConsoleCalls, AutoCloseabl
             new SocketUsers(config.node().value()),
             threads ->
                 new ApiHttpHandler(
-                    backend::ask, backend::role, ApiHttpHandler.Timeouts.SOCKET, threads));
+                    call ->
+                        Format10Replies.areNeededIn(format)
+                            ? backend.ask(call).thenApplyAsync(Format10Replies::of, threads)
+                            : backend.ask(call),
+                    backend::role,
+                    ApiHttpHandler.Timeouts.SOCKET,
+                    threads));
     updateSocketPermissions();
   }
 
@@ -71,7 +79,8 @@ public final class Listeners implements LocalHandlers.ConsoleCalls, AutoCloseabl
   }
 
   /** Sets the tokens, and opens or closes the console if necessary. Does not block. */
-  public void update(ConsoleAccess next, List<VmRecord> records) {
+  public void update(ConsoleAccess next, List<VmRecord> records, int clusterFormat) {
+    format = clusterFormat;
     vms = records;
     if (access.isEmpty() || !access.get().equals(next)) {
       access = Optional.of(next);

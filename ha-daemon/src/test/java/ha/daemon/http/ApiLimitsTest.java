@@ -82,7 +82,6 @@ final class ApiLimitsTest {
                     call.user() + " has no role",
                     "",
                     "",
-                    "",
                     Optional.empty(),
                     List.of())));
   }

@@ -68,7 +68,7 @@ final class ApiServerTest {
             ? NOTHING
             : ApiReply.failed(
                 new ApiError(
-                    Kind.NOT_FOUND, "no such endpoint", "", "", "", Optional.empty(), List.of())));
+                    Kind.NOT_FOUND, "no such endpoint", "", "", Optional.empty(), List.of())));
   }
 
   private <Q extends Record, A> Reply<A> ask(Endpoint<Q, A> endpoint, Q request) {

@@ -44,7 +44,7 @@ final class AuditTest {
   private static final ApiReply DONE = new ApiReply(200, "{}");
   private static final ApiReply DENIED =
       ApiReply.failed(
-          new ApiError(ApiError.Kind.DENIED, "not you", "", "", "", Optional.empty(), List.of()));
+          new ApiError(ApiError.Kind.DENIED, "not you", "", "", Optional.empty(), List.of()));
   private static final HttpCaller ANNA =
       new HttpCaller("anna(root)@alice", Optional.empty(), Optional.of("192.0.2.1"));
 
@@ -112,8 +112,7 @@ final class AuditTest {
         Endpoints.ORDER,
         standby(""),
         ApiReply.failed(
-            new ApiError(
-                ApiError.Kind.NO_QUORUM, "alone", "", "", "", Optional.empty(), List.of())));
+            new ApiError(ApiError.Kind.NO_QUORUM, "alone", "", "", Optional.empty(), List.of())));
 
     assertThat(entries())
         .map(e -> e.result() + " " + e.what() + ": " + e.detail())

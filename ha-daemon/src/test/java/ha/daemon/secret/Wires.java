@@ -63,7 +63,7 @@ final class Wires {
     ApiReply reply =
         ApiReply.failed(
             new ApiError(
-                ApiError.Kind.TIMED_OUT, "no answer", "", "", "", Optional.empty(), List.of()));
+                ApiError.Kind.TIMED_OUT, "no answer", "", "", Optional.empty(), List.of()));
     if (left > 0 || (left == 0 && onlyAnswerLost)) {
       ApiReply done =
           Routes.answerLocally(call, NodeServices.of(Objects.requireNonNull(calls.get(to))));

@@ -2,17 +2,16 @@ package ha.membership.links;
 
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
-import java.util.Optional;
 
 /** The reason why a process that has the cluster key and uses a peer's name cannot connect. */
 public sealed interface KeyMismatch {
   /**
    * The process is rejected, because a different key is recorded for the peer.
    *
-   * @param shown the key that it presented; empty for an older daemon without a node key
+   * @param shown the key that it presented
    * @param peerIsHeard whether the real peer is connected with the recorded key
    */
-  record Refused(InetSocketAddress from, Optional<NodeKey> shown, boolean peerIsHeard)
+  record Refused(InetSocketAddress from, NodeKey shown, boolean peerIsHeard)
       implements KeyMismatch {}
 
   /** The peer has recorded a key for this node that differs from {@code own}. */

@@ -159,7 +159,7 @@ public final class Links implements AutoCloseable {
     wire.execute(() -> wire.receiver().peerKeys.know(copy));
   }
 
-  /** The node keys with which peers have authenticated. Older daemons have none. */
+  /** The node keys with which peers have authenticated. */
   public SortedMap<NodeName, NodeKey> provenKeys() {
     SortedMap<NodeName, NodeKey> keys = new TreeMap<>();
     wire.peers().forEach((name, peer) -> peer.provenKey().ifPresent(key -> keys.put(name, key)));

@@ -29,12 +29,7 @@ final class PacketFormat {
   private static final byte MAGIC_0 = 'H';
   private static final byte MAGIC_1 = 'A';
 
-  /** Encrypted with the cluster key by an older daemon that has no node key. */
-  static final byte BY_KEYLESS = 0;
-
-  /**
-   * Encrypted with the cluster key by a daemon that has a node key. Older daemons accept it too.
-   */
+  /** Encrypted with the cluster key alone. */
   static final byte FOR_ALL = 1;
 
   /** Encrypted with the cluster key and a {@link PairSecret}. */
@@ -46,18 +41,18 @@ final class PacketFormat {
   static final byte PING = 4;
   static final byte PONG = 5;
 
-  /** A {@link LinkReport}. Older daemons ignore these and send none. */
+  /** A {@link LinkReport}. */
   static final byte LINK_REPORT = 6;
 
   /** See {@link PacketFragments}; only for peers that send receipts. */
   static final byte FRAGMENT = 7;
 
-  /** A {@link KeyAnnouncement}. Older daemons ignore it. */
+  /** A {@link KeyAnnouncement}. */
   static final byte KEY_ANNOUNCEMENT = 8;
 
   /**
    * A {@link Hello} whose {@code echoOf} names the session of a duplicate; see {@link
-   * DuplicateDetector}. Older daemons ignore it.
+   * DuplicateDetector}.
    */
   static final byte DUPLICATE = 9;
 

@@ -326,7 +326,7 @@ final class PacketReceiver {
       return;
     }
     boolean news = !peer.key().equals(Optional.of(card.key()));
-    if (peerKeys.takes(peer, Optional.of(card.key()), datagram.source(), datagram.now)
+    if (peerKeys.takes(peer, card.key(), datagram.source(), datagram.now)
         && (!peerKeys.isWelcome(peer, card, datagram.now) || news)) {
       if (!peerKeys.isHeard(peer, datagram.now)) {
         datagram.cameFrom(peer);
@@ -335,13 +335,10 @@ final class PacketReceiver {
     }
   }
 
-  /** Whether the hello uses the peer's pair secret, or is from an acceptable keyless daemon. */
-  private boolean isOf(Peer peer, Opened datagram, Hello hello) {
+  /** Whether the hello uses the peer's pair secret. */
+  private static boolean isOf(Peer peer, Opened datagram, Hello hello) {
     IncomingSession.Id id = datagram.session.id;
-    return id.pair() == null
-        ? id.seal() == PacketFormat.BY_KEYLESS
-            && peerKeys.takes(peer, Optional.empty(), datagram.source(), datagram.now)
-        : id.pair() == peer.pair() && hello.sender().hasOwnAddress();
+    return id.pair() != null && id.pair() == peer.pair() && hello.sender().hasOwnAddress();
   }
 
   /** Handles a hello or a duplicate notice in a session that has not completed the handshake. */

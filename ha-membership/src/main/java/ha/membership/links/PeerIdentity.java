@@ -15,7 +15,7 @@ record PeerIdentity(NodeName name, Incarnation incarnation, UUID address) {
     return new PeerIdentity(name, incarnation, new UUID(half(name), Salt.draw().low()));
   }
 
-  /** Whether the address matches the name. Older daemons use fully random addresses. */
+  /** Whether the address matches the name. */
   boolean hasOwnAddress() {
     return address.getMostSignificantBits() == half(name);
   }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maps peer names to node keys. No packet can override a pinned key. For any other peer, the key
- * that it presents is accepted (an older daemon presents none), unless another process is connected
- * under that name. Owned by the wire's thread.
+ * that it presents is accepted , unless another process is connected under that name. Owned by the
+ * wire's thread.
  */
 final class PeerKeys {
   /** How long a mismatch is reported. Disconnected peers announce keys five times per second. */
@@ -76,26 +76,23 @@ final class PeerKeys {
   }
 
   /**
-   * Checks the key, if any, that a process presents under the peer's name.
+   * Checks the key that a process presents under the peer's name.
    *
    * @return whether it is accepted as the peer's key
    */
-  boolean takes(Peer peer, Optional<NodeKey> shown, InetSocketAddress from, long now) {
+  boolean takes(Peer peer, NodeKey shown, InetSocketAddress from, long now) {
     boolean isKnown = known.containsKey(peer.name);
-    if (shown.equals(peer.key()) && (shown.isPresent() || !isKnown)) {
+    if (peer.key().equals(Optional.of(shown))) {
       return true;
     }
     boolean heard = isHeard(peer, now);
     if (!isKnown && !heard) {
-      use(peer, shown.flatMap(key -> PairSecret.of(own, key)).orElse(null));
-      return shown.equals(peer.key());
+      use(peer, PairSecret.of(own, shown).orElse(null));
+      return peer.key().equals(Optional.of(shown));
     }
     if (isKnown) {
       troubles.put(peer.name, new Seen(new KeyMismatch.Refused(from, shown, heard), now));
-      String but =
-          shown
-              .map(key -> "its node key " + key + " does not match the recorded key of that node")
-              .orElse("it presents no node key, although a key is recorded for that node");
+      String but = "its node key " + shown + " does not match the recorded key of that node";
       var sentence = Cause.NODE_KEY.sentence(from, peer.name, but);
       complaints.log(Cause.NODE_KEY, peer.links.getFirst().getAddress(), now, sentence);
     }

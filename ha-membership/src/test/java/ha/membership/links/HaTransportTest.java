@@ -44,7 +44,7 @@ class HaTransportTest implements WireEvents {
             new JGroupsChannel(config, wire, self, TestNode.THREADS, this::received)) {
       stack.start();
       Peer peer = Objects.requireNonNull(wire.peers().get(witness.name()));
-      IncomingSession.Id id = new IncomingSession.Id(Salt.draw(), 0, PacketFormat.BY_KEYLESS, null);
+      IncomingSession.Id id = new IncomingSession.Id(Salt.draw(), 0, PacketFormat.FOR_ALL, null);
       peer.begin(new IncomingSession(id, config.keys().sealing(), Sender.newCipher()), witness, 0);
       await()
           .atMost(Duration.ofSeconds(60))

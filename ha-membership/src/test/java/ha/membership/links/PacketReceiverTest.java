@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -331,14 +330,10 @@ class PacketReceiverTest implements WireEvents {
   }
 
   @Test
-  void anOlderDaemonIsHeardOnlyWhereNoKeyIsKnown() throws Exception {
-    keylessHello();
-    assertThat(peerB().identity()).isNull();
-    assertThat(wire().receiver().peerKeys.troubles(now))
-        .containsEntry(peer.name(), new KeyMismatch.Refused(source, Optional.empty(), false));
+  void aDaemonWithoutANodeKeyIsNeverHeard() throws Exception {
     wire().receiver().peerKeys.know(Map.of());
     keylessHello();
-    assertThat(peerB().identity()).isEqualTo(peer);
+    assertThat(peerB().identity()).isNull();
   }
 
   /** A hello from a daemon version without node keys. */

@@ -54,7 +54,6 @@ public record Problem(
   }
 
   /** The fixes as one text. */
-  @JsonProperty("remedy")
   public String remedy() {
     return Fix.text(kind.message().fixes());
   }

@@ -69,12 +69,7 @@ final class ClusterDiagnosis {
         code.code(),
         Optional.empty(),
         "cannot check " + subject + ": " + error.message(),
-        fixes(error.fixes(), error.remedy()));
-  }
-
-  /** Older daemons send only the text. */
-  private static List<Fix> fixes(List<Fix> typed, String remedy) {
-    return typed.isEmpty() ? List.of(Fix.advice(remedy)) : typed;
+        error.fixes());
   }
 
   private void problems() {
@@ -101,7 +96,7 @@ final class ClusterDiagnosis {
               problem.code().orElse(DoctorCode.OTHER_CLUSTER_PROBLEM.code()),
               problem.node(),
               problem.text(),
-              fixes(problem.fixes(), problem.remedy())));
+              problem.fixes()));
     }
   }
 
@@ -144,7 +139,7 @@ final class ClusterDiagnosis {
     }
   }
 
-  /** These findings affect the exit code, also with a leader that has no verdict. */
+  /** These findings affect the exit code. */
   private void fenceDevice(NodeName node, FenceDeviceStatus device) {
     Fix test = Fix.hactl("fence", "test", node);
     if (device.state() == NodeStatus.CheckState.UNCHECKED) {
@@ -155,17 +150,8 @@ final class ClusterDiagnosis {
                   test)
               .on(node));
     }
-    if (device.identity().isEmpty()) {
-      found.add(
-          notChecked(
-                  SetupCode.CHECK_SKIPPED,
-                  "cannot check whether "
-                      + device.id()
-                      + " was tested: the leader runs an older version",
-                  HostDiagnosis.UPGRADE)
-              .on(node));
-    } else if (device.proof().compareTo(FenceIdentity.Proof.REAL_FENCE) < 0) {
-      boolean timed = device.identity().get().latency().isPresent();
+    if (device.proof().compareTo(FenceIdentity.Proof.REAL_FENCE) < 0) {
+      boolean timed = device.identity().flatMap(FenceIdentity::latency).isPresent();
       found.add(
           warning(
                   VerdictCode.FENCING_NOT_TESTED,

@@ -13,7 +13,6 @@ import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.PairTopology;
 import ha.model.definition.ResourceDefinition.Primitive;
-import ha.model.ledger.FenceDiskAccess;
 import ha.model.snapshot.Standing;
 import ha.model.vm.UplinkReport;
 import ha.model.volume.ManagedVolume;
@@ -140,16 +139,7 @@ public record PredictionFacts(
   }
 
   boolean isTieBreakerSuspended() {
-    return status.quorum().tieBreakerSuspended().orElseGet(this::seemsSuspendedInOlderDaemon);
-  }
-
-  /** Version 1.1.0 omits the vote of a suspended witness, and suspends an unreadable disk. */
-  private boolean seemsSuspendedInOlderDaemon() {
-    if (!definitions.witnesses().isEmpty()) {
-      return status.quorum().total() < Electorate.of(definitions).votesOfAll();
-    }
-    return PairTopology.canSuspendTieBreaker(definitions)
-        && servers().anyMatch(node -> FenceDiskAccess.UNREADABLE.isIn(attributesOf(node.name())));
+    return status.quorum().suspendsTieBreaker();
   }
 
   PairTopology.Fallback toleratedFallback() {

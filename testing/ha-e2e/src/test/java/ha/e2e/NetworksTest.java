@@ -8,6 +8,7 @@ import ha.api.ClusterStatus;
 import ha.api.Order;
 import ha.api.Reply;
 import ha.model.NodeName;
+import ha.model.message.Fix;
 import ha.testing.NeedsRoot;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,7 @@ class NetworksTest {
 
       ClusterStatus status = networks.await("alice", "it is named", s -> hasProblem(s, DEAF));
       assertThat(status.problems()).noneMatch(p -> p.remedy().contains("--off"));
-      assertThat(status.quorum().waiting().orElseThrow().wayOut())
+      assertThat(Fix.text(status.quorum().waiting().orElseThrow().fixes()))
           .isEqualTo("allow UDP port 7805 in the firewall of bob");
       for (Order order :
           List.of(

@@ -19,6 +19,7 @@ import ha.fencing.ipmi.sim.BmcFaults;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
+import ha.model.message.Fix;
 import ha.model.snapshot.Standing;
 import ha.testing.Needs;
 import ha.testing.NeedsPackages;
@@ -206,10 +207,14 @@ class TwoNodesTest {
         cluster.await(
             stale.name(),
             "it says for whom it waits",
-            s -> s.quorum().waiting().filter(w -> w.wayOut().contains("hactl")).isPresent());
+            s ->
+                s.quorum()
+                    .waiting()
+                    .filter(w -> Fix.text(w.fixes()).contains("hactl"))
+                    .isPresent());
     Waiting waiting = waits.quorum().waiting().orElseThrow();
     assertThat(waiting.nodes()).containsExactly(new NodeName(last.name()));
-    assertThat(waiting.wayOut()).contains("hactl quorum force --off " + last.name());
+    assertThat(Fix.text(waiting.fixes())).contains("hactl quorum force --off " + last.name());
     assertThat(waits.quorum().held()).isFalse();
     ApiError error =
         TestCluster.refused(

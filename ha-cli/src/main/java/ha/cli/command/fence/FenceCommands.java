@@ -1,7 +1,6 @@
 package ha.cli.command.fence;
 
 import ha.api.ClusterStatus;
-import ha.api.ClusterStatus.Waiting;
 import ha.api.Endpoints;
 import ha.api.FenceHistory;
 import ha.api.FenceHistory.FenceRecord;
@@ -24,6 +23,7 @@ import ha.cli.text.Tone;
 import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.message.Fix;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -207,7 +207,7 @@ public record FenceCommands(Context context) {
       return status
           .quorum()
           .waiting()
-          .map(Waiting::wayOut)
+          .map(waiting -> Fix.text(waiting.fixes()))
           .filter(way -> !way.isEmpty())
           .orElse("hactl status");
     }

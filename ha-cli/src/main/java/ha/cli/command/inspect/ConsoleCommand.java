@@ -86,9 +86,7 @@ public final class ConsoleCommand implements Callable<Integer> {
               .orElseThrow(() ->
                   new CommandFailure(
                       RequestError.INVALID_ARGUMENT,
-                      "the console of "
-                          + console.node()
-                          + " is closed, or its daemon is older than version 1.1",
+                      "the console of " + console.node() + " is closed",
                       Fix.hactl("console", "--enable")));
       context.show(console, page -> pem.lines().map(Line::of).forEach(page::exactly));
     } else if (close) {

@@ -9,7 +9,6 @@ import ha.cli.Session;
 import ha.model.ResourceId;
 import ha.model.key.Spelling;
 import ha.model.plan.Decision;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,8 +16,8 @@ import java.util.Optional;
 public record ExpectedMigrations(Optional<MigrationBaseline> baseline) {
   static final ExpectedMigrations NONE = new ExpectedMigrations(Optional.empty());
 
-  /** Call this before the request is sent. A daemon that reports no outages does not prevent it. */
-  static ExpectedMigrations of(PlanSummary plan, Session session, Instant now) {
+  /** Call this before the request is sent. A failed query does not prevent it. */
+  static ExpectedMigrations of(PlanSummary plan, Session session) {
     List<ResourceId> resources =
         plan.steps().stream()
             .filter(step -> step.action().equals(Spelling.of(Decision.Kind.MIGRATE)))
@@ -29,7 +28,10 @@ public record ExpectedMigrations(Optional<MigrationBaseline> baseline) {
           ? NONE
           : new ExpectedMigrations(
               Optional.of(
-                  ask(new MigrationBaseline(resources, Optional.empty(), List.of()), session, now)
+                  session
+                      .ask(
+                          Endpoints.CHECK_MIGRATIONS,
+                          new MigrationBaseline(resources, Optional.empty(), List.of()))
                       .baseline()));
     } catch (CommandFailure e) {
       return NONE;
@@ -44,7 +46,7 @@ public record ExpectedMigrations(Optional<MigrationBaseline> baseline) {
   Verdict check(Verdict verdict, Session session, boolean required) {
     Optional<MigrationResult> result =
         baseline
-            .map(before -> ask(before, session, Instant.EPOCH))
+            .map(before -> session.ask(Endpoints.CHECK_MIGRATIONS, before))
             .filter(found -> !found.interruptions().isEmpty());
     if (result.isEmpty()) {
       return verdict;
@@ -53,13 +55,5 @@ public record ExpectedMigrations(Optional<MigrationBaseline> baseline) {
     return verdict.ok() && result.get().resumed() && !required
         ? new Verdict(true, verdict.text() + "; warning: " + text)
         : new Verdict(false, verdict.ok() ? text : text + "; " + verdict.text(), verdict.causes());
-  }
-
-  /** Version 1.0 has only the outages. */
-  private static MigrationResult ask(MigrationBaseline baseline, Session session, Instant now) {
-    return session
-        .attempt(Endpoints.CHECK_MIGRATIONS, baseline)
-        .done()
-        .orElseGet(() -> baseline.check(session.ask(Endpoints.OUTAGES, baseline.query(now))));
   }
 }

@@ -115,9 +115,7 @@ public final class RequestRunner {
 
   /** Call this before the change is sent, and pass the result to {@link #follow}. */
   public ExpectedMigrations expect(PlanSummary plan) {
-    return options.waits()
-        ? ExpectedMigrations.of(plan, session, context.now())
-        : ExpectedMigrations.NONE;
+    return options.waits() ? ExpectedMigrations.of(plan, session) : ExpectedMigrations.NONE;
   }
 
   /** As {@link Consent#ask(List, String)}. */

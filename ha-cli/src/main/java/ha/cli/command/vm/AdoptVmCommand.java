@@ -130,7 +130,7 @@ final class AdoptVmCommand implements Callable<Integer> {
     Optional<JobAnswer> planned = paused ? Optional.empty() : jobs.planned(request);
     int code =
         planned.isEmpty()
-            ? new LegacyVmSteps(context, options, preview, name).adopt(current, yaml, xen)
+            ? new VmStepsWithoutJob(context, options, preview, name).adopt(current, yaml, xen)
             : new ResourceEditor(context, options, preview)
                 .review(yaml, name, planned, true, () -> jobs.run(request, planned.get()));
     if (xen && !preview.dryRun()) {

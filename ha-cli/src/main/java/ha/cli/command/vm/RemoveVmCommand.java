@@ -112,7 +112,8 @@ final class RemoveVmCommand implements Callable<Integer> {
       code =
           planned.isPresent()
               ? jobs.run(request, planned.get())
-              : new LegacyVmSteps(context, options, preview, name).remove(stop, removal, delete);
+              : new VmStepsWithoutJob(context, options, preview, name)
+                  .remove(stop, removal, delete);
     }
     if (code == ExitCode.OK && !deleteDisks && !context.json()) {
       showRemainingDisks(vm);

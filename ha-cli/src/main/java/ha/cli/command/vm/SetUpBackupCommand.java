@@ -53,7 +53,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -182,13 +181,13 @@ final class SetUpBackupCommand implements Callable<Integer> {
     RepositoryAddress address = address(before);
     collectSettings(address, before.isEmpty());
     if (before.isEmpty()) {
-      Map<String, Object> checks = new LinkedHashMap<>(Map.of("check-days", "30"));
+      settings.putIfAbsent("check-days", "30");
       if (testSchedule == null && !BackupSettings.NEVER.equals(schedule)) {
-        checks.put("test-schedule", "0 16 * * SAT");
-        checks.put("test-count", "1");
+        settings.putIfAbsent("test-schedule", "0 16 * * SAT");
+        settings.putIfAbsent("test-count", "1");
       }
-      addDefaults(session, checks);
-      addDefaults(session, new TreeMap<>(Map.of("differential-days", "30", "all-volumes", "true")));
+      settings.putIfAbsent("all-volumes", "true");
+      settings.putIfAbsent("differential-days", "30");
     }
     var _ = configure(session, true);
     RepositoryReady ready = connect(session, address);
@@ -260,20 +259,6 @@ final class SetUpBackupCommand implements Callable<Integer> {
       // The name of the loss has the number without a sign or leading zeros.
       settings.put(
           RETENTION_PREFIX + parts[0], parts[1].strip().replaceFirst("^\\+?0*(?=\\d)", ""));
-    }
-  }
-
-  /**
-   * A cluster with an older daemon refuses the new keys. {@code hactl doctor} suggests them later.
-   */
-  private void addDefaults(Session session, Map<String, Object> defaults) {
-    Map<String, Object> requested = new LinkedHashMap<>(settings);
-    defaults.forEach(settings::putIfAbsent);
-    try {
-      var _ = configure(session, true);
-    } catch (CommandFailure e) {
-      settings.clear();
-      settings.putAll(requested);
     }
   }
 

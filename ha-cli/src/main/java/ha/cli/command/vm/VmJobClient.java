@@ -3,7 +3,6 @@ package ha.cli.command.vm;
 import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
 import ha.api.Queries;
-import ha.api.RequestError;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.VolumeRequest;
 import ha.cli.CommandFailure;
@@ -26,13 +25,12 @@ record VmJobClient(Context context, RequestOptions options, PreviewOptions previ
     return new JobStarter(context, JobOptions.of(options, preview));
   }
 
-  /** Checks the request, and returns its preview. Empty before format 7. */
+  /** Checks the request, and returns its preview. Empty if the user may not start jobs. */
   Optional<JobAnswer> planned(VolumeRequest request) {
     try {
       return Optional.of(starter().send(request, true)).filter(answer -> answer.yaml().isPresent());
     } catch (CommandFailure e) {
-      if (e.error().is(RequestError.UPGRADE_REQUIRED)
-          || (preview.dryRun() && e.error().kind() == Kind.DENIED)) {
+      if (preview.dryRun() && e.error().kind() == Kind.DENIED) {
         return Optional.empty();
       }
       throw e;

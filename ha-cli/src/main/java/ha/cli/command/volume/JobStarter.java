@@ -2,8 +2,6 @@ package ha.cli.command.volume;
 
 import ha.api.ApiError;
 import ha.api.Endpoints;
-import ha.api.RequestError;
-import ha.api.VmErrors;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.VolumeRequest;
@@ -192,13 +190,6 @@ public record JobStarter(Context context, JobOptions options, List<String> warni
   }
 
   private JobAnswer send(JobRequest request) {
-    try {
-      return new Session(context).ask(Endpoints.START_JOB, request).plus(List.of(), warnings);
-    } catch (CommandFailure e) {
-      // An older daemon cannot decode a new kind of request.
-      throw e.error().is(RequestError.MALFORMED_REQUEST)
-          ? new CommandFailure(VmErrors.upgradeRequired())
-          : e;
-    }
+    return new Session(context).ask(Endpoints.START_JOB, request).plus(List.of(), warnings);
   }
 }

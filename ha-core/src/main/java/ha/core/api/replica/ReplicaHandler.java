@@ -57,7 +57,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
 
   /**
    * The time for ending a live migration, removing the VM's other copy and demoting that replica.
-   * An older daemon waits 30 s for libvirt's keepalive. The handler's timeout is much longer.
+   * The handler's timeout is much longer.
    */
   private static final Duration MIGRATION_END = Duration.ofMinutes(2);
 

@@ -41,7 +41,7 @@ public record FenceCheckResult(
 
   /** The detail without the cause code, which {@code hactl fence test} shows. */
   public String sentence() {
-    return LegacyCheckDetail.sentence(detail);
+    return FenceCheckDetail.sentence(detail);
   }
 
   /** The name of the attribute that stores this result. */
@@ -51,7 +51,7 @@ public record FenceCheckResult(
 
   /** True if the device rejected the password. */
   public boolean isBadPassword() {
-    return !good && LegacyCheckDetail.hasCause(detail, Cause.BAD_PASSWORD);
+    return !good && FenceCheckDetail.hasCause(detail, Cause.BAD_PASSWORD);
   }
 
   /** True if the attribute holds a check result or evidence from checks. No plan depends on it. */

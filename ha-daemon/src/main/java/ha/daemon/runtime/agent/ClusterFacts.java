@@ -223,7 +223,7 @@ public record ClusterFacts(
 
   @Override
   public Optional<String> markOutdated(String device, NodeName node, OutdatedCause cause) {
-    // A released leader ignores the cause. The zero duration keeps it from fencing a member.
+    // The zero duration keeps the leader from fencing a member.
     FencePeerRequest request =
         new FencePeerRequest(
             Optional.of(device),
@@ -235,7 +235,7 @@ public record ClusterFacts(
     if (reply.isEmpty()) {
       return Optional.of("the cluster did not respond");
     }
-    // NOT_FOUND: the leader cannot keep such a mark, for example because it is an older version.
+    // NOT_FOUND: the leader cannot keep such a mark.
     return reply
         .filter(answer -> !answer.succeeded())
         .map(answer -> Json.read(answer.body(), ApiError.class))

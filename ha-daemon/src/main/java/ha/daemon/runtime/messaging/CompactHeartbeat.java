@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A compact binary heartbeat for daemons that support {@link Formats#COMPACT_BEATS}. A hub encodes,
- * encrypts and decodes hundreds of heartbeats per second.
+ * A compact binary heartbeat . A hub encodes, encrypts and decodes hundreds of heartbeats per
+ * second.
  *
  * <p>The marker byte is followed by the sender's incarnation and the components of {@link
  * PeerMessage.Beat} in order. Numbers are varints: seven bits per byte, lowest first, with the top

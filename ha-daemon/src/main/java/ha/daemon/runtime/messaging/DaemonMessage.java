@@ -20,8 +20,8 @@ public sealed interface DaemonMessage {
   /**
    * A forwarded API call.
    *
-   * @param accepts the supported reply encodings; older daemons omit this and read only plain JSON
-   * @param term the sender's leader term; older daemons omit it
+   * @param accepts the reply encodings; a leader of 1.2.0 compresses only those
+   * @param term the sender's leader term
    */
   record Call(long number, ApiCall call, List<String> accepts, Optional<Term> term)
       implements DaemonMessage {}

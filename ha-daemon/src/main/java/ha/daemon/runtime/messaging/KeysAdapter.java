@@ -102,7 +102,7 @@ public final class KeysAdapter implements NodeKeys.Heard {
       case KeyMismatch.Refused r ->
           new OtherKey(
               r.peerIsHeard() ? KeyOwner.IMPOSTOR : KeyOwner.THAT_NODE,
-              r.shown().map(NodeKey::text),
+              Optional.of(r.shown().text()),
               r.from().getAddress().getHostAddress());
       case KeyMismatch.RefusedByPeer u ->
           new OtherKey(KeyOwner.THIS_NODE, Optional.of(u.own().text()), u.self().value());

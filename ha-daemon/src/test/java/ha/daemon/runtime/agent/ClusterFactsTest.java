@@ -62,7 +62,7 @@ final class ClusterFactsTest {
     if (!answers) {
       ApiError error =
           new ApiError(
-              ApiError.Kind.NO_QUORUM, "nobody leads", "", "", "", Optional.empty(), List.of());
+              ApiError.Kind.NO_QUORUM, "nobody leads", "", "", Optional.empty(), List.of());
       return CompletableFuture.completedFuture(ApiReply.failed(error));
     }
     if (call.path().equals(Endpoints.FENCE_PEER.path())) {

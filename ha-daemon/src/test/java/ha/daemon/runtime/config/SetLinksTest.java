@@ -143,7 +143,6 @@ final class SetLinksTest {
                           "changed meanwhile",
                           "",
                           "",
-                          "",
                           Optional.empty(),
                           List.of())));
             });

@@ -100,8 +100,8 @@ public final class YamlWriter {
             .put(
                 "lease",
                 Optional.of(settings.lease())
-                    .filter(_ ->
-                        !settings.range().leaveChoice() && settings.leaseInFormat4().isEmpty()))
+                    .filter(
+                        _ -> !settings.range().leaveChoice() && settings.minimumLease().isEmpty()))
             .put("port", settings.port())
             .put("startup-wait", settings.startupWait())
             .put("last-man-standing", settings.lastMan())

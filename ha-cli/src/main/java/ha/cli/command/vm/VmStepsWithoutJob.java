@@ -29,11 +29,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Removes or adopts a VM without a job. A cluster has no such jobs before format 7, and runs none
- * in maintenance mode.
- */
-record LegacyVmSteps(
+/** Removes or adopts a VM in maintenance mode, in which the cluster runs no jobs. */
+record VmStepsWithoutJob(
     Context context, RequestOptions options, PreviewOptions preview, ResourceId name) {
   int adopt(Revision current, String yaml, boolean xen) {
     if (!preview.dryRun()) {
@@ -60,7 +57,6 @@ record LegacyVmSteps(
     }
   }
 
-  /** An older leader stops a removed VM without its constraints, and could demote its volume. */
   int remove(Order stop, ResourceEditor.ResourceChange removal, List<ManagedVolume> delete) {
     int code = new RequestRunner(withoutJson(), options).carryOut(stop, Verdict.stopped(name));
     if (code == ExitCode.OK) {

@@ -6,8 +6,8 @@ import ha.fencing.device.Cause;
  * Reads the detail of a fence check in its stored format, {@code CAUSE (sentence)}. Released
  * daemons read and write the same attribute, so the cause cannot have a field of its own.
  */
-final class LegacyCheckDetail {
-  private LegacyCheckDetail() {}
+final class FenceCheckDetail {
+  private FenceCheckDetail() {}
 
   static boolean hasCause(String detail, Cause cause) {
     return detail.startsWith(cause.name());
