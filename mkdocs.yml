@@ -143,7 +143,6 @@ nav:
           - docs/development/checklists/new-command.md
           - docs/development/checklists/new-job.md
           - docs/development/checklists/new-constraint.md
-          - docs/development/snapshot-upgrades.md
       - Testing:
           - docs/development/simulation.md
           - docs/development/specifications.md

@@ -16,8 +16,6 @@ from nslab.system import Undo, wait_until
 
 KINDS: dict[str, Callable[["Injector"], Fault]] = {}
 NEED_BMC: set[str] = set()
-# Older versions have known bugs under these faults. The fixes take effect once every node is upgraded.
-NEED_CURRENT_VERSION: set[str] = set()
 
 # After a fence with "stay off", the lab waits this many seconds for a wrong power-on before it powers the node on.
 STAY_OFF_TIME = 15
@@ -25,14 +23,12 @@ STAY_OFF_TIME = 15
 Injection = Callable[["Injector"], Fault]
 
 
-def kind(needs_bmc: bool = False, needs_current_version: bool = False) -> Callable[[Injection], Injection]:
+def kind(needs_bmc: bool = False) -> Callable[[Injection], Injection]:
     def register(inject: Injection) -> Injection:
         name = inject.__name__.replace("_", "-")
         KINDS[name] = inject
         if needs_bmc:
             NEED_BMC.add(name)
-        if needs_current_version:
-            NEED_CURRENT_VERSION.add(name)
         return inject
 
     return register
@@ -283,12 +279,12 @@ class Injector:
         node = self.any_node()
         return self.split(f"{node.name} drops incoming packets", [node], node.add_firewall([f"{PORT} drop"]))
 
-    @kind(needs_current_version=True)
+    @kind()
     def reject_incoming(self) -> Fault:
         node = self.any_node()
         return self.split(f"{node.name} rejects incoming packets", [node], node.add_firewall([f"{PORT} reject"]))
 
-    @kind(needs_current_version=True)
+    @kind()
     def short_reject(self) -> Fault:
         def inject() -> Undo:
             return together(*(node.add_firewall([f"{PORT} reject"]) for node in self.cluster.nodes))
@@ -342,7 +338,7 @@ class Injector:
         description = f"wrong password for the BMC of {bmc.node.name}"
         return Fault(description, self.long, lambda: set_password(bmc.password), blocks_takeover=True)
 
-    @kind(needs_bmc=True, needs_current_version=True)
+    @kind(needs_bmc=True)
     def cut_management_link(self) -> Fault:
         node = self.any_node()
         # With three hosts or more, another member can still reach the BMCs.
@@ -361,7 +357,7 @@ class Injector:
         fault.undo, fault.blocks_takeover = together(fault.undo, plug_in), True
         return fault
 
-    @kind(needs_bmc=True, needs_current_version=True)
+    @kind(needs_bmc=True)
     def staggered_return(self) -> Fault:
         """A node's links and its BMC fail together, and each returns at a moment of its own."""
         node, links, bmc = self.any_host(), self.rng.uniform(1, 60), self.rng.uniform(1, 60)
@@ -370,7 +366,7 @@ class Injector:
         fault = self.split(f"{node.name} loses its links for {links:.0f} s and its BMC for {bmc:.0f} s", [node], undo)
         return replace(fault, duration=max(links, bmc))
 
-    @kind(needs_bmc=True, needs_current_version=True)
+    @kind(needs_bmc=True)
     def cut_with_false_reading(self) -> Fault:
         bmcs = [self.lab.bmcs[node] for node in self.cluster.hosts]
         fault = self.isolate(self.any_host())
@@ -456,7 +452,7 @@ class Injector:
         undo = self.order("FenceOrder", node=node.name, mode="REBOOT")
         return self.outage(f"fence {node.name}", [node], self.long, undo)
 
-    @kind(needs_bmc=True, needs_current_version=True)
+    @kind(needs_bmc=True)
     def fence_off(self) -> Fault:
         node, via = self.rng.sample(self.cluster.hosts, 2)
         self.parked.add(node)

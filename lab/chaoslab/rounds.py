@@ -68,8 +68,6 @@ def shape_sequence(settings: Settings) -> Iterator[str]:
 
 def applicable_faults(shape_name: str) -> list[str]:
     excluded = faults.NEED_BMC if (SHAPES | MIXED_SHAPES)[shape_name].watchdog else set()
-    if shape_name in MIXED_SHAPES:
-        excluded = excluded | faults.NEED_CURRENT_VERSION
     return sorted(faults.KINDS.keys() - excluded)
 
 
@@ -106,8 +104,6 @@ def _configure(cluster: Cluster, shape_name: str, settings: Settings, rng: rando
     if shape_name in MIXED_SHAPES and settings.old_build:
         old = rng.sample(cluster.nodes, rng.randrange(1, len(cluster.nodes)))
         cluster.old_builds = dict.fromkeys(old, settings.old_build)
-        # Until every node is upgraded, the default is the old version's 1 s, which is too short for slow BMCs.
-        cluster.config["cluster"]["fence-delay"] = "15s"
         details += ", old version on " + " ".join(sorted(faults.names(old)))
     return details
 

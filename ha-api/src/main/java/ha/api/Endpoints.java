@@ -140,7 +140,7 @@ public final class Endpoints {
           "/v1/node-secrets",
           SecretRequest.class,
           NodeSecrets.class,
-          "run one step of a key or password change on a node; used between daemons");
+          "run one step of a key or password change on a node");
 
   public static final Endpoint<KeyRenewal, KeyRenewed> RENEW_KEY =
       post(
@@ -195,14 +195,14 @@ public final class Endpoints {
           "/v1/node-alerts/share",
           Mailboxes.class,
           Mailboxes.class,
-          "exchange the lists of sent and queued alerts; used between daemons");
+          "exchange the lists of sent and queued alerts");
 
   public static final Endpoint<AlertRelay, Here> RELAY_ALERTS =
       post(
           "/v1/node-alerts/relay",
           AlertRelay.class,
           Here.class,
-          "deliver an alert for a node that cannot reach the recipient; used between daemons");
+          "deliver an alert for a node that cannot reach the recipient");
 
   public static final Endpoint<Queries.All, MetricFacts> METRIC_FACTS =
       get(
@@ -249,21 +249,21 @@ public final class Endpoints {
           "/v1/jobs/submit",
           JobSubmission.class,
           JobAnswer.class,
-          "plan a job from the nodes' inventories; used between daemons");
+          "plan a job from the nodes' inventories");
 
   public static final Endpoint<StepReport, StepReply> REPORT_STEP =
       post(
           "/v1/jobs/report",
           StepReport.class,
           StepReply.class,
-          "report the state of a job's step to the leader; used between daemons");
+          "report the state of a job's step to the leader");
 
   public static final Endpoint<HostInventory.InventoryQuery, HostInventory> NODE_STORAGE =
       post(
           "/v1/node-storage",
           HostInventory.InventoryQuery.class,
           HostInventory.class,
-          "a node's volume groups, DRBD resources and ports; used between daemons");
+          "a node's volume groups, DRBD resources and ports");
 
   public static final Endpoint<Queries.All, BackupList> BACKUPS =
       get("/v1/backups", BackupList.class, "the complete backups in the repository");
@@ -287,7 +287,7 @@ public final class Endpoints {
           "/v1/node-backup-credentials",
           CredentialOffer.class,
           CredentialReceipt.class,
-          "test and store the credentials of a backup repository on a node; used between daemons");
+          "test and store the credentials of a backup repository on a node");
 
   public static final Endpoint<Queries.All, Dependencies> DEPENDENCIES =
       get("/v1/dependencies", Dependencies.class, "the dependencies between resources");
@@ -458,6 +458,17 @@ public final class Endpoints {
 
   /** All endpoints in documentation order. Must be declared last, because it copies the list. */
   public static final List<Endpoint<?, ?>> ALL = List.copyOf(DECLARED);
+
+  /** Only daemons call these, so they may change with any format, and the reference omits them. */
+  public static final List<Endpoint<?, ?>> INTERNAL =
+      List.of(
+          NODE_SECRETS,
+          SHARE_ALERTS,
+          RELAY_ALERTS,
+          SUBMIT_JOB,
+          REPORT_STEP,
+          NODE_STORAGE,
+          NODE_BACKUP_CREDENTIALS);
 
   private Endpoints() {}
 

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Describes {@link Endpoints#ALL} and every {@link ConsoleRoute} in the OpenAPI format. */
+/** Describes the public {@link Endpoints} and every {@link ConsoleRoute} in the OpenAPI format. */
 public final class OpenApi {
   private static final String EVERYWHERE = "common";
   private static final String SOCKET = "socket-only";

@@ -133,7 +133,6 @@ public record StatusProblem(
         since,
         next,
         nextAt,
-        remedy,
         Optional.of(kind.code()),
         fields,
         fixes,

@@ -21,6 +21,7 @@ class ApiDocumentTest {
   void everyEndpointIsInTheTable() throws IOException {
     List<String> rows =
         Endpoints.ALL.stream()
+            .filter(e -> !Endpoints.INTERNAL.contains(e))
             .map(e ->
                 row(
                     e.method().name(),

@@ -60,7 +60,7 @@ record FencingWithoutBmc(
     } else if (settings.fencing() == FenceMethod.OUTLETS) {
       text = outlets.addTo(text, here.name(), there.name());
     } else if (settings.nas().isPresent()) {
-      text = settings.nas().get().addedTo(text, cluster, now);
+      text = settings.nas().get().addedTo(text, now);
     }
     return new YamlChange(before, NodeYaml.withFencing(text, true));
   }

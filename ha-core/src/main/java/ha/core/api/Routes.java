@@ -348,6 +348,7 @@ public final class Routes {
   public static OpenApiDocument openApi() {
     return OpenApi.generate(
         Endpoints.ALL.stream()
+            .filter(endpoint -> !Endpoints.INTERNAL.contains(endpoint))
             .map(Routes::of)
             .map(route ->
                 OpenApi.described(

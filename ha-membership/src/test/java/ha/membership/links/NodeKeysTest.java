@@ -53,7 +53,7 @@ class NodeKeysTest {
       assertThat(a.links.keyMismatches().get(B))
           .isInstanceOfSatisfying(
               KeyMismatch.Refused.class,
-              refused -> assertThat(refused.shown()).contains(key("other")));
+              refused -> assertThat(refused.shown()).isEqualTo(key("other")));
       assertThat(a.beats).isEmpty();
       assertThat(a.links.provenKeys()).isEmpty();
 

@@ -57,7 +57,9 @@ class OpenApiTest {
   void everyRouteHasItsOwnOperation() {
     Stream<Map<?, ?>> operations =
         Stream.concat(
-            Endpoints.ALL.stream().map(e -> validator.operation(e.method().name(), e.path())),
+            Endpoints.ALL.stream()
+                .filter(e -> !Endpoints.INTERNAL.contains(e))
+                .map(e -> validator.operation(e.method().name(), e.path())),
             Stream.of(ConsoleRoute.values()).map(r -> validator.operation(r.method, r.path)));
 
     assertThat(operations.map(operation -> String.valueOf(operation.get("operationId"))))
