@@ -437,7 +437,8 @@ type Answers = {
     diff: string;
     plan: PlanSummary;
     vms?: { name: string; changes: string[]; edited: boolean }[];
-    omittedVms?: string[];
+    losses?: { kind: string; name: string; text: string }[];
+    kept?: { sections: string[]; yaml: string };
   };
   "managed-volumes": {
     volumes: ManagedVolume[];

@@ -35,10 +35,9 @@ public record ApiError(
       String message,
       String where,
       String expected,
-      String remedy,
       Optional<Code> code,
       List<Fix> fixes) {
-    this(kind, message, where, expected, remedy, code, fixes, List.of());
+    this(kind, message, where, expected, code, fixes, List.of());
   }
 
   /** The category of an error. It determines the HTTP status and the exit code of {@code hactl}. */
@@ -97,16 +96,21 @@ public record ApiError(
 
   /** Returns a copy with the error's location and the expected value. Either may be empty. */
   public ApiError at(String place, String valid) {
-    return new ApiError(kind, message, place, valid, remedy, code, fixes, losses);
+    return new ApiError(kind, message, place, valid, code, fixes, losses);
   }
 
   /** The same error, passed on with another message. */
   public ApiError withMessage(String other) {
-    return new ApiError(kind, other, where, expected, remedy, code, fixes, losses);
+    return new ApiError(kind, other, where, expected, code, fixes, losses);
   }
 
   ApiError withLosses(List<ConfigLoss> refused) {
-    return new ApiError(kind, message, where, expected, remedy, code, fixes, refused);
+    return new ApiError(kind, message, where, expected, code, fixes, refused);
+  }
+
+  /** The fixes as one text. */
+  public String remedy() {
+    return Fix.text(fixes);
   }
 
   public boolean is(Coded other) {

@@ -178,7 +178,7 @@ record Failures(Context context) {
     boolean usage = error.is(CommandError.INVALID_COMMAND);
     String code = error.code().map(one -> "[" + one + "]").orElse("");
     String message = usage || code.isEmpty() ? error.message() : error.message() + " " + code;
-    page.add(Line.of(Tone.BAD, "error: "), Line.of("       "), Line.of(message));
+    page.add(Line.of(Tone.BAD, "error: "), message);
     page.detail("code:", Line.of(usage ? code : ""));
     page.detail("where:", Line.of(error.where()));
     page.detail("expected:", Line.of(error.expected()));

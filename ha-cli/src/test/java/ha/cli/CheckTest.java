@@ -33,7 +33,7 @@ class CheckTest {
 
     assertThat(run.code()).as(run.out()).isEqualTo(ExitCode.OK);
     List<String> warnings = run.out().lines().filter(line -> line.contains(": warning: ")).toList();
-    assertThat(warnings).allMatch(line -> line.contains("every fence device of node"));
+    assertThat(warnings).allMatch(line -> line.contains("every fencing level of node"));
     assertThat(run.out())
         .containsPattern(
             "✔ \\Q" + example + "\\E: (no problems found|" + warnings.size() + " warnings?)\n$");
@@ -75,7 +75,7 @@ class CheckTest {
 
     assertThat(run.out())
         .contains(
-            "every fence device of node 'alice' loses power",
+            "every fencing level of node 'alice' loses power",
             "error: fence device 'alice-bmc': 'certificate'");
   }
 
@@ -84,7 +84,7 @@ class CheckTest {
     Run run = checkWith("{agent: ipmi, address: 10.0.9.1, user: ha, password-file: alice}");
 
     assertThat(run.out())
-        .contains("warning: every fence device of node 'alice' loses power")
+        .contains("warning: every fencing level of node 'alice' loses power")
         .doesNotContain("fence device of node 'bob'");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
   }

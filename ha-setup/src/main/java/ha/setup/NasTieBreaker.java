@@ -47,7 +47,7 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
   public Optional<String> addTo(ClusterYaml cluster, Instant now) throws SetupFailure {
     String name = newName();
     String before = cluster.read();
-    String after = addedTo(before, cluster, now, name);
+    String after = addedTo(before, now, name);
     if (after.equals(before)) {
       return Optional.empty();
     }
@@ -84,22 +84,18 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
   }
 
   /** Creates the fence disk for the nodes in {@code before}, and returns the text that uses it. */
-  String addedTo(String before, ClusterYaml cluster, Instant now) throws SetupFailure {
-    return addedTo(before, cluster, now, newName());
+  String addedTo(String before, Instant now) throws SetupFailure {
+    return addedTo(before, now, newName());
   }
 
-  private String addedTo(String before, ClusterYaml cluster, Instant now, String name)
-      throws SetupFailure {
+  private String addedTo(String before, Instant now, String name) throws SetupFailure {
     Definitions definitions = NodeAdmission.read(before);
     if (definitions.fenceDevices().values().stream()
         .anyMatch(device -> device.nfsShare().equals(Optional.of(share)))) {
       return before;
     }
     requireSuitable(definitions);
-    String after = WatchdogLevel.addTo(before, share, name, false);
-    if (!cluster.supports(after)) {
-      after = WatchdogLevel.addTo(before, share, name, true);
-    }
+    String after = WatchdogLevel.addTo(before, share, name);
     try {
       Path file =
           Files.createFile(

@@ -126,7 +126,13 @@ final class RunningCluster implements ClusterYaml {
       try {
         Files.writeString(file, change.after());
         List<String> words =
-            List.of("apply", file.toString(), "--reason", why, "--base=" + base.number());
+            List.of(
+                "apply",
+                file.toString(),
+                "--reason",
+                why,
+                "--base=" + base.number(),
+                "--allow-loss=unchecked");
         if (NestedCommand.run(context, words) != ExitCode.OK) {
           throw new SetupFailure(
               SetupCode.SETUP_CONFIG_INVALID, "the configuration was not changed", "hactl status");

@@ -362,6 +362,17 @@ final class TypedVmJobsTest {
   }
 
   @Test
+  void anAdoptionCannotEndAProtection() {
+    String yaml =
+        TestLeader.YAML.replaceFirst("cluster: \\{", "$0startup-fencing: false, ")
+            + "  web: {agent: libvirt, with: {config: /etc/web.xml}}\n";
+    long base = leader.record.revision().orElseThrow().number();
+
+    assertThatThrownBy(() -> submit(new AdoptVm(WEB, BOB, base, yaml)))
+        .hasMessageContaining("no longer fenced");
+  }
+
+  @Test
   void onlyAResizeWorksWithOneNode() throws Refusal {
     create();
     submit(ChangeVm.of(WEB, Map.of(), List.of("disks.data")));
