@@ -11,7 +11,7 @@ import java.util.List;
  * @param sender the node that created the message
  * @param test whether it comes from {@code hactl alerts test}
  * @param alerts oldest first
- * @param down the services that are down when the message is sent; empty from older daemons
+ * @param down the services that are down when the message is sent
  */
 public record AlertMessage(
     String text,

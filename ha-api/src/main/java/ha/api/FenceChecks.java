@@ -28,7 +28,6 @@ public record FenceChecks(NodeName node, List<Check> checks, List<StatusProblem>
    * @param by the member that ran the check
    * @param at the time of the last check (UTC)
    * @param detail describes the result; contains no secret
-   * @param identity absent in the response of an older daemon
    */
   public record Check(
       int level,

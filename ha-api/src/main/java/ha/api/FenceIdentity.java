@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param measured when the latency was measured (UTC)
  */
 public record FenceIdentity(Proof proof, Optional<Duration> latency, Optional<Instant> measured) {
-  /** Also describes the answer of an older daemon, which has no such evidence. */
+  /** No evidence exists. */
   public static final FenceIdentity UNPROVEN =
       new FenceIdentity(Proof.UNPROVEN, Optional.empty(), Optional.empty());
 

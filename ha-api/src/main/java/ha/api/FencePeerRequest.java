@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param epoch for devices only. Absent to mark the peer's replica as outdated, or the epoch of an
  *     earlier response to poll its status.
  * @param asking how long the caller has been asking about this loss. Only the caller can
- *     distinguish consecutive losses. Older versions omit it, and get no grace period.
+ *     distinguish consecutive losses.
  * @param cause present if an agent only marks the replica on {@code peer}, which may be its own
  *     node. Such a request never fences a node, and its answer does not allow suspended writes.
  */

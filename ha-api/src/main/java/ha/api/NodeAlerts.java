@@ -27,7 +27,7 @@ public record NodeAlerts(NodeName node, Instant at, boolean sends, List<Recipien
    * @param delivered when the destination last accepted a message from this daemon (UTC)
    * @param failure the error of this node's last attempt, if it failed
    * @param result which mail server or local mailer accepted this node's last message, with the
-   *     server's answer; absent after a failure, for other recipients and from older daemons
+   *     server's answer; absent after a failure, for other recipients
    */
   public record Recipient(
       String name,

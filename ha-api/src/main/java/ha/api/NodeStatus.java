@@ -24,9 +24,8 @@ import java.util.SortedMap;
  * @param keeps the resources that keep running although its daemon has left
  * @param version the daemon's version; empty while the node is offline
  * @param installed the installed version, if it differs from the running one
- * @param attributes set by the configuration and by agents; empty from older daemons
- * @param booting true if the node was powered on after a fence and has not rejoined yet; absent
- *     from older daemons
+ * @param attributes set by the configuration and by agents
+ * @param booting true if the node was powered on after a fence and has not rejoined yet
  * @param hardware absent if hardware monitoring is off, or if the node is a witness or offline
  */
 public record NodeStatus(
@@ -81,7 +80,7 @@ public record NodeStatus(
   /**
    * A sender that has the cluster key, but is ignored because its node key is not the accepted one.
    *
-   * @param key its public key; absent if it sends none, like an older daemon
+   * @param key its public key; absent if it sends none
    * @param at the sender's address, or the name for {@link KeyOwner#THIS_NODE}
    */
   public record OtherKey(KeyOwner owner, Optional<String> key, String at) {}
@@ -116,7 +115,6 @@ public record NodeStatus(
    *
    * @param checked the time of the last check (UTC)
    * @param detail the result of the check, or empty
-   * @param identity absent in the answer of an older daemon
    */
   public record FenceDeviceStatus(
       DeviceId id,

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param settled true if all changes up to {@code cursor} are applied, no action is running and the
  *     plan is empty
  * @param busy the resources with a planned or running operation; absent if the cluster has settled,
- *     while a plan is computed or a node is fenced, and from older daemons
+ *     while a plan is computed or a node is fenced
  */
 public record ProgressPage(
     String cursor,

@@ -15,7 +15,7 @@ public record ReplicatedVolumes(List<Volume> volumes) {
    *
    * @param nodes the nodes that report a replica
    * @param current the members whose replica is up to date
-   * @param inSync whether all replicas are also connected and writable; absent from older daemons
+   * @param inSync whether all replicas are also connected and writable
    */
   public record Volume(
       String resource, List<NodeName> nodes, List<NodeName> current, Optional<Boolean> inSync) {

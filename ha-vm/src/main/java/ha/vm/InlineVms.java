@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The VMs with an inline definition that {@code hactl vm create} writes before format 7. */
+/** The VMs with an inline definition that {@code hactl vm create} wrote before 1.0.0. */
 public final class InlineVms {
   public static final String DISK = "root";
   public static final String NETWORK = "lan";

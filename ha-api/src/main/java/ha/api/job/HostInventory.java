@@ -151,7 +151,6 @@ public record HostInventory(
    * @param createdByCluster whether a job created it
    * @param incomplete whether one of its disks is missing
    * @param logicalVolumes their sizes in bytes, by name
-   * @param disks empty if the node runs an older version
    */
   public record VolumeGroup(
       String name,

@@ -39,7 +39,7 @@ public interface JobMessages {
    * @param job its ID is 0 in a dry run; absent if the request needs no job
    * @param diff the change that the job will make to the configuration
    * @param yaml in a dry run for a VM: the configuration after the job
-   * @param changes to VMs, disks, snapshots and backups; a daemon before version 1.2 reports none
+   * @param changes to VMs, disks, snapshots and backups
    * @param preview in a dry run: a checksum of the changes
    */
   record JobAnswer(
@@ -73,7 +73,7 @@ public interface JobMessages {
   /**
    * The active jobs and the latest finished ones, oldest first.
    *
-   * @param queued the jobs that wait for another job; a leader before version 1.2 reports none
+   * @param queued the jobs that wait for another job
    */
   record JobList(
       List<Job> jobs, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<QueuedJob> queued) {
@@ -158,7 +158,7 @@ public interface JobMessages {
 
     record StepInterrupted() implements StepOutcome {}
 
-    /** The leader asks itself whether the step waits for a node that is off. Since format 8. */
+    /** The leader asks itself whether the step waits for a node that is off. */
     record StepWatched() implements StepOutcome {}
   }
 

@@ -188,7 +188,7 @@ public sealed interface VolumeRequest {
     }
   }
 
-  /** A request about a VM that needs format 7. */
+  /** A request about a VM. */
   sealed interface VmRequest extends VolumeRequest {
     ResourceId name();
   }
@@ -248,7 +248,7 @@ public sealed interface VolumeRequest {
     }
   }
 
-  /** A request about the snapshots of a VM. It needs format 8. */
+  /** A request about the snapshots of a VM. */
   sealed interface SnapshotRequest extends VolumeRequest {}
 
   record CreateSnapshot(ResourceId name, String snapshot) implements SnapshotRequest {}
@@ -277,7 +277,7 @@ public sealed interface VolumeRequest {
   /** Starts no job. A daemon reports that its copy of a snapshot of a volume is invalid or gone. */
   record ReportLostSnapshot(ResourceId name, String id, NodeName node) implements SnapshotRequest {}
 
-  /** A request about the backup repository. It needs format 8. */
+  /** A request about the backup repository. */
   sealed interface BackupRequest extends VolumeRequest {}
 
   /** With {@code automatic}, a lasting refusal is recorded as a failed backup. */
@@ -310,13 +310,13 @@ public sealed interface VolumeRequest {
     }
   }
 
-  /** Removes the damaged data from the repository. It needs format 9. */
+  /** Removes the damaged data from the repository. */
   record RepairBackups() implements BackupRequest {}
 
   /** Starts no job. Records since when each VM, volume and node needs backups. */
   record TrackBackups() implements BackupRequest {}
 
-  /** A request that reads a backup. {@code backup} is its full ID. It needs format 8. */
+  /** A request that reads a backup. {@code backup} is its full ID. */
   sealed interface RestoreRequest extends VolumeRequest {
     String backup();
   }
@@ -395,7 +395,7 @@ public sealed interface VolumeRequest {
       BackupSubject subject, String backup, Optional<NodeName> node, Optional<Boolean> boot)
       implements RestoreRequest {}
 
-  /** A request about the image library. It needs format 8. */
+  /** A request about the image library. */
   sealed interface ImageRequest extends VolumeRequest {
     String name();
   }
@@ -429,7 +429,7 @@ public sealed interface VolumeRequest {
 
   /**
    * Takes these servers down in this order. An empty list means all servers, and the one that
-   * receives the request is last. It needs format 9.
+   * receives the request is last.
    */
   record PatchServers(List<NodeName> nodes, PatchDetail.PatchMode mode) implements VolumeRequest {
     public PatchServers {
@@ -445,7 +445,7 @@ public sealed interface VolumeRequest {
 
   /**
    * Replaces a server, and powers it off first if it is online. If that replacement is already
-   * active, the answer has its job, which tries its volumes again. It needs format 10.
+   * active, the answer has its job, which tries its volumes again.
    *
    * @param disk the blank data disk of the new server
    */
@@ -459,15 +459,15 @@ public sealed interface VolumeRequest {
 
   /**
    * Starts no job. Gives the place of the replaced server to one with another name. {@code yaml} is
-   * the revision {@code base} with that name, and with {@code votes: 0}. It needs format 10.
+   * the revision {@code base} with that name, and with {@code votes: 0}.
    */
   record AdmitSuccessor(NodeName node, long base, String yaml) implements VolumeRequest {}
 
-  /** The leader's request for one volume of the active replacement. It needs format 10. */
+  /** The leader's request for one volume of the active replacement. */
   record ContinueReplacement(ResourceId name, StorageTarget target) implements VolumeRequest {}
 
   /**
-   * Tests two servers with a temporary VM. It needs format 9.
+   * Tests two servers with a temporary VM.
    *
    * @param last the server that is powered off last, because a person follows the job there
    * @param powerOff false omits the tests that can power off a server
@@ -489,13 +489,11 @@ public sealed interface VolumeRequest {
     }
   }
 
-  /**
-   * Rehearses a failover. It needs format 10. An answer without a job has the cause as a warning.
-   */
+  /** Rehearses a failover. An answer without a job has the cause as a warning. */
   record Rehearse() implements VolumeRequest {}
 
   /**
-   * Creates the VM {@code name} as a copy of {@code original}. It needs format 9.
+   * Creates the VM {@code name} as a copy of {@code original}.
    *
    * @param snapshot absent: the current disks
    * @param start absent: the copy starts if cloud-init gives it an address of its own
@@ -512,10 +510,10 @@ public sealed interface VolumeRequest {
     }
   }
 
-  /** Renames a stopped VM. It needs format 9. */
+  /** Renames a stopped VM. */
   record RenameVm(ResourceId name, ResourceId newName) implements VolumeRequest {}
 
-  /** Copies a VM to a directory of {@code node}. It needs format 9. */
+  /** Copies a VM to a directory of {@code node}. */
   record ExportVm(ResourceId name, NodeName node, String directory) implements VolumeRequest {}
 
   /** Sets up SSH for live migration between the two nodes of a volume. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A job that creates a VM from a snapshot of another one. It needs format 9.
+ * A job that creates a VM from a snapshot of another one.
  *
  * @param disks those of an existing snapshot; empty if the job takes the snapshot
  */

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A job that tests two servers with a temporary VM. It needs format 9.
+ * A job that tests two servers with a temporary VM.
  *
  * @param id six hexadecimal digits, which are part of the VM's name and of its MAC address
  * @param disks the blank disks for a first volume group, by node

@@ -5,7 +5,7 @@ import ha.model.vm.VmRecord;
 import ha.model.volume.SnapshotSpec;
 import java.util.Optional;
 
-/** A job that copies a VM to a directory of one server. It needs format 9. */
+/** A job that copies a VM to a directory of one server. */
 public record ExportDetail(String directory, Optional<SnapshotSpec> snapshot) implements JobDetail {
   public VmRecord vm() {
     return snapshot.flatMap(SnapshotSpec::vm).orElseThrow();

@@ -3,7 +3,7 @@ package ha.model.job;
 import ha.model.volume.SnapshotSpec;
 import java.util.Optional;
 
-/** The part of a {@link JobPlan} that only one family of jobs has. It needs format 8. */
+/** The part of a {@link JobPlan} that only one family of jobs has. */
 public sealed interface JobDetail
     permits BackupDetail,
         CloneDetail,

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A job that takes servers down one at a time. It needs format 9.
+ * A job that takes servers down one at a time.
  *
  * @param homes the server of each VM that was running at the start
  * @param knownFaults those that existed at the start. A leader of version 1.1 drops them, and every

@@ -5,7 +5,7 @@ import ha.model.vm.VmRecord;
 import java.util.SortedMap;
 
 /**
- * A rehearsal. It needs format 10.
+ * A rehearsal.
  *
  * @param parameters for the agent, without the definition
  */

@@ -2,7 +2,7 @@ package ha.model.job;
 
 import ha.model.backup.RepositoryAddress;
 
-/** A job that removes the damaged data from a repository. It needs format 9. */
+/** A job that removes the damaged data from a repository. */
 public record RepairDetail(RepositoryAddress repository) implements JobDetail {
   @Override
   public String title() {

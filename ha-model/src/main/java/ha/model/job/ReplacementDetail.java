@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * The replacement of a server. Unlike other details, it changes while its job runs, because the new
- * server is not known at the start. It needs format 10.
+ * server is not known at the start.
  *
  * @param node the old server
  * @param retirement present if the job powers the old server off

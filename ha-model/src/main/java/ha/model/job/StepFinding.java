@@ -1,6 +1,6 @@
 package ha.model.job;
 
-/** A result of a step that later steps of its job need. It needs format 8. */
+/** A result of a step that later steps of its job need. */
 public sealed interface StepFinding
     permits BackupDetail.FileStored,
         BackupDetail.ManifestStored,

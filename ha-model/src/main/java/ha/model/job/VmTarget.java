@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param spec the settings that the job applies; also present if the preflight checks refused them
  * @param record the record after the job
  * @param deletedDisk the detached disk whose data the job deletes
- * @param seed replaces that of the volume; it needs format 9
+ * @param seed replaces that of the volume
  */
 public record VmTarget(
     ResourceId name,

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /** The subjects that the cluster can back up, and their recorded results. */
 public record BackupCoverage(Definitions definitions, ClusterRecord record) {
   /**
-   * The subjects whose backups the cluster tracks. Older daemons cannot read a raw volume, so it
-   * counts only after the owner has asked for its backup.
+   * The subjects whose backups the cluster tracks. A raw volume * counts only after the owner has
+   * asked for its backup.
    */
   public List<BackupSubject> subjects() {
     boolean allVolumes = definitions.backup().flatMap(BackupSettings::allVolumes).isPresent();

@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  *     detection timeout was lowered
  * @param removals as of the newest revision
  * @param losses of nodes, newest last; only for reports
- * @param outageLog absent until the cluster records outages, which needs format 5
+ * @param outageLog absent until the cluster records outages
  * @param legacyHistory whether the cluster is in format 4 or older; absent, which means true, in a
  *     state that an older version stored
  * @param console absent if there are no tokens and the web console is not enabled

@@ -29,7 +29,7 @@ public sealed interface ConsoleChange {
     }
   }
 
-  /** Sets {@link ApiToken#vmIds}. It needs format 10. */
+  /** Sets {@link ApiToken#vmIds}. */
   record SetVmIds(String name, SortedMap<ResourceId, String> vmIds) implements ConsoleChange {
     @Override
     public Optional<Described> event(String reason) {

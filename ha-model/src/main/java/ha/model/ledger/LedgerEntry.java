@@ -76,7 +76,7 @@ public sealed interface LedgerEntry {
   /**
    * These unmanaged resources keep running on a node that is about to leave.
    *
-   * @param secondaries the volumes among them whose replica is Secondary; from format 10 on
+   * @param secondaries the volumes among them whose replica is Secondary
    */
   record NodeKeeps(
       Instant at,
@@ -97,7 +97,7 @@ public sealed interface LedgerEntry {
   }
 
   /**
-   * Two servers stop or resume relying on their witness or fence disk. From format 9 on.
+   * Two servers stop or resume relying on their witness or fence disk.
    *
    * @param reason empty if the entry only repeats the previous one
    */
@@ -211,7 +211,7 @@ public sealed interface LedgerEntry {
 
   /**
    * A failure requires fencing that incarnation of the node. It stays in the record until a cleanup
-   * or the removal of the resource. From format 5 on.
+   * or the removal of the resource.
    */
   record FailureCausedFence(
       Instant at,
@@ -290,7 +290,7 @@ public sealed interface LedgerEntry {
     }
   }
 
-  /** A token or the web console's setting has changed. From format 8 on. */
+  /** A token or the web console's setting has changed. */
   record ConsoleChanged(Instant at, ConsoleChange change, String author, String reason)
       implements LedgerEntry {}
 
@@ -306,7 +306,7 @@ public sealed interface LedgerEntry {
       Instant at, Experience experience, Duration from, Duration to, String reason)
       implements LedgerEntry {}
 
-  /** Services have started, stopped or failed. From format 5 on. */
+  /** Services have started, stopped or failed. */
   record ServicesChanged(Instant at, List<ServiceChange> changes) implements LedgerEntry {
     public ServicesChanged {
       changes = List.copyOf(changes);
@@ -314,22 +314,22 @@ public sealed interface LedgerEntry {
   }
 
   /**
-   * The new state of a job. From format 5 on.
+   * The new state of a job.
    *
    * @param reason the administrator's reason for starting it; empty in later entries
    */
   record JobChanged(Instant at, Job job, String reason) implements LedgerEntry {}
 
-  /** An operation has begun or has reached a new phase. From format 7 on. */
+  /** An operation has begun or has reached a new phase. */
   record VmOperationChanged(Instant at, VmOperation operation) implements LedgerEntry {}
 
-  /** An operation is over. From format 7 on. */
+  /** An operation is over. */
   record VmOperationEnded(Instant at, VmOperation operation) implements LedgerEntry {}
 
-  /** The new record of a typed VM, or (absent) its removal. From format 7 on. */
+  /** The new record of a typed VM, or (absent) its removal. */
   record VmChanged(Instant at, ResourceId name, Optional<VmRecord> vm) implements LedgerEntry {}
 
-  /** The new backup results of a subject, or (absent) their removal. From format 8 on. */
+  /** The new backup results of a subject, or (absent) their removal. */
   record BackupChanged(Instant at, BackupSubject subject, Optional<BackupStatus> status)
       implements LedgerEntry {
     public static BackupChanged to(Instant at, BackupStatus status) {
@@ -343,10 +343,10 @@ public sealed interface LedgerEntry {
     }
   }
 
-  /** The new results of the checks of the backup repository. From format 9 on. */
+  /** The new results of the checks of the backup repository. */
   record RepositoryChanged(Instant at, RepositoryStatus status) implements LedgerEntry {}
 
-  /** The new state of an image of the library, or (absent) its removal. From format 8 on. */
+  /** The new state of an image of the library, or (absent) its removal. */
   record ImageChanged(Instant at, String name, Optional<LibraryImage> image)
       implements LedgerEntry {
     public static ImageChanged to(Instant at, LibraryImage image) {
@@ -361,7 +361,7 @@ public sealed interface LedgerEntry {
     }
   }
 
-  /** The new state of a managed volume, or (absent) its removal. From format 5 on. */
+  /** The new state of a managed volume, or (absent) its removal. */
   record VolumeChanged(Instant at, ResourceId name, Optional<ManagedVolume> volume)
       implements LedgerEntry {}
 

@@ -57,7 +57,7 @@ public sealed interface OperatorOverride {
   }
 
   /**
-   * All nodes except witnesses stop their resources and leave. From format 5 on.
+   * All nodes except witnesses stop their resources and leave.
    *
    * @param members the override ends with the first term that has none of these incarnations
    */
@@ -95,7 +95,7 @@ public sealed interface OperatorOverride {
   /**
    * The resource is to be in this role.
    *
-   * @param force true if a VM is powered off without a shutdown; from format 7 on
+   * @param force true if a VM is powered off without a shutdown
    */
   record TargetRole(
       ResourceId resource,

@@ -43,9 +43,9 @@ public record Outage(
     /** It was stopped for a move, restart, standby, shutdown or configuration change. */
     PLANNED_STOP,
     FENCE_TEST,
-    /** It ran, but a volume that it depends on completed no writes. From format 6 on. */
+    /** It ran, but a volume that it depends on completed no writes. */
     WRITES_FROZEN,
-    /** The VM ran, but one of its networks had no uplink. From format 8 on. */
+    /** The VM ran, but one of its networks had no uplink. */
     UPLINK_LOST;
 
     /** Whether this is a planned interruption and not a failure. */

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Where each service runs, and its outages. This is part of the cluster state from format 5 on.
+ * Where each service runs, and its outages. This is part of the cluster state.
  *
  * @param ongoing by service
  * @param ended in the order in which they ended; the newest {@value #ENDED_KEPT}

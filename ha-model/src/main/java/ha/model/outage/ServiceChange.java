@@ -17,7 +17,7 @@ public sealed interface ServiceChange {
     }
   }
 
-  /** Only the node's daemon had crashed, so the service's open outage was none. Format 8. */
+  /** Only the node's daemon had crashed, so the service's open outage was none. */
   record KeptRunning(ResourceId service, Instant at, NodeName node) implements ServiceChange {}
 
   /** The service should run, but runs nowhere. */
@@ -30,18 +30,18 @@ public sealed interface ServiceChange {
   /** The service is no longer configured. */
   record Removed(ResourceId service, Instant at) implements ServiceChange {}
 
-  /** The service runs but cannot write; {@code ended} is present for a past freeze. Format 6. */
+  /** The service runs but cannot write; {@code ended} is present for a past freeze. */
   record Frozen(
       ResourceId service, Instant at, NodeName node, String detail, Optional<Instant> ended)
       implements ServiceChange {}
 
-  /** The freeze is over, or can no longer be observed if {@code resumed} is false. Format 6. */
+  /** The freeze is over, or can no longer be observed if {@code resumed} is false. */
   record Thawed(ResourceId service, Instant at, boolean resumed) implements ServiceChange {}
 
-  /** The VM runs, but the networks in {@code detail} have no uplink. Format 8. */
+  /** The VM runs, but the networks in {@code detail} have no uplink. */
   record UplinkDown(ResourceId service, Instant at, NodeName node, String detail)
       implements ServiceChange {}
 
-  /** The VM's networks have their uplinks again. Format 8. */
+  /** The VM's networks have their uplinks again. */
   record UplinkRestored(ResourceId service, Instant at) implements ServiceChange {}
 }

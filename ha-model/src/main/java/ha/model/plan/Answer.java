@@ -77,7 +77,7 @@ public record Answer(
    *
    * @param text a command, an edit, an instruction or an automatic step
    * @param position the position in the configuration, if the remedy is an edit
-   * @param fix the command with its arguments, if there is one; absent from older daemons
+   * @param fix the command with its arguments, if there is one
    * @param ifDown the remedy is valid only if this node is really down
    */
   public record Remedy(

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * An ISO or a disk image in the cluster's image library. It needs format 8.
+ * An ISO or a disk image in the cluster's image library.
  *
  * @param name the file name, whose extension is the format
  * @param copies the nodes that have stored the file and verified its checksum

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /**
  * A node's report on the networks of the VMs, as node attributes. A network is named after the host
- * interface to which VMs are attached. From format 8 on.
+ * interface to which VMs are attached.
  */
 public record UplinkReport(SortedMap<String, String> attributes) {
   public static final UplinkReport EMPTY = new UplinkReport(new TreeMap<>());

@@ -34,9 +34,8 @@ import java.util.stream.Stream;
  * @param snapshots the named ones, oldest first
  * @param halfWritten the title of the job that has begun to overwrite the disks. Nothing may use
  *     them until such a job has finished.
- * @param restoredFrom the ID of the volume whose backup it was created from; it needs format 10
- * @param files present if the disks are files. Such a volume has no resource, minor or port. It
- *     needs format 10.
+ * @param restoredFrom the ID of the volume whose backup it was created from
+ * @param files present if the disks are files. Such a volume has no resource, minor or port.
  */
 public record ManagedVolume(
     ResourceId name,

@@ -32,7 +32,7 @@ import java.util.Optional;
  * @param whatIf the effects of single failures; they do not affect the state
  * @param backups for information; their problems are among the findings
  * @param advice recommendations, which do not affect the state
- * @param vms the leader's verdict, which does not affect the state; empty from older daemons
+ * @param vms the leader's verdict, which does not affect the state
  */
 public record DoctorReport(
     DoctorState state,

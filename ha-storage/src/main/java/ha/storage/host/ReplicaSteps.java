@@ -151,7 +151,7 @@ public final class ReplicaSteps {
     }
   }
 
-  /** This step and {@link #resize} are used only while a node runs an older version. */
+  /** This step and {@link #resize} finish the stored jobs of older releases. */
   private void extend() throws IOException, InterruptedException {
     if (lvm.requireOwn(volume, replica).bytes() < volume.backingBytes()) {
       drbd.saveBackingSize();

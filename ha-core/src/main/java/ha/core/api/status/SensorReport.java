@@ -17,7 +17,7 @@ import java.util.Optional;
  * reporting node that the leader keeps only in memory.
  *
  * @param failure why there are no readings
- * @param parts absent below format 8, and for SMART, whose device names are not stable
+ * @param parts absent for SMART, whose device names are not stable
  */
 public record SensorReport(
     List<Sensor> sensors,

@@ -50,6 +50,6 @@ public sealed interface OperationNote {
   /** The operation needed force or a second check, or its program printed a failure reason. */
   record Unusual(ResourceId resource, String operation, String text) implements OperationNote {}
 
-  /** This node leaves before another one has the data of these VMs. Since format 9. */
+  /** This node leaves before another one has the data of these VMs. */
   record NotMigrated(List<ResourceId> vms, String cause) implements OperationNote {}
 }
