@@ -69,7 +69,6 @@ public sealed interface JoinMessage {
   /** Applicant: the response to {@link AskTime}. */
   record TimeTold(Instant time) implements JoinMessage {}
 
-  /** Only for a server that knows format 9. */
   record AskCpu(HypervisorType hypervisor, List<String> models) implements JoinMessage {}
 
   record CpuTold(CpuSupport cpu) implements JoinMessage {}

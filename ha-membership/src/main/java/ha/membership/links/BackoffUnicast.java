@@ -66,7 +66,7 @@ final class BackoffUnicast extends UNICAST3 {
     }
   }
 
-  /** Drops messages without a unicast header, such as the JGroups discovery of older daemons. */
+  /** Drops messages without a unicast header. */
   @Override
   public @Nullable Object up(Message message) {
     try {

@@ -429,7 +429,6 @@ final class Wire implements AutoCloseable {
     }
   }
 
-  /** Every daemon answers pings, including older ones that send no link reports. */
   private void ping(Peer peer, PeerLink path) {
     long id = random.nextLong();
     path.pinged(id);

@@ -26,8 +26,7 @@
  * so once per second, five times per second if a link seems faulty, and less often in large
  * clusters. The reports reveal one-way links ({@code PathState}), packet loss, and the largest
  * packet that arrives ({@code PathMtu}). Larger packets are split ({@code PacketFragments}), so
- * delivery depends neither on IP fragmentation nor on ICMP messages. Packets to an older daemon
- * that sends no reports are not split.
+ * delivery depends neither on IP fragmentation nor on ICMP messages.
  */
 @NullMarked
 package ha.membership.links;

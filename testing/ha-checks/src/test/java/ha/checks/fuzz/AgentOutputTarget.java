@@ -102,6 +102,11 @@ final class AgentOutputTarget implements FuzzTarget {
         "Domain: 'web'\n  cpu.time=25\n  block.0.rd.bytes=1\n",
         Optional.empty());
 
+    add(
+        "ha.setup.preflight.InterfacesFile",
+        "parse",
+        "auto eno1\niface eno1 inet \\\n dhcp\n# note\n\tmtu 9000\n",
+        Optional.empty());
     add("ha.agents.ups.UpsReading", "parse", UPS_VARIABLES, Optional.empty());
     add("ha.agents.filesystem.DiskHead", "parse", " 4f 43 46\n 53 00\n", Optional.empty());
     add(
