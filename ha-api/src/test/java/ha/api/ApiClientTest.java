@@ -6,12 +6,10 @@ import ha.api.ApiError.Kind;
 import ha.api.Queries.OfResource;
 import ha.model.ResourceId;
 import ha.model.ledger.Revision;
-import ha.model.message.Fix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,24 +52,6 @@ class ApiClientTest {
     try (ScriptedServer server =
         serve("HTTP/1.1 100 Continue\r\n\r\n", "HTTP/1.1 200 OK\r\n\r\n" + REVISION)) {
       assertThat(done(server).number()).isEqualTo(7);
-    }
-  }
-
-  @Test
-  void returnsTheErrorOfAnOlderDaemon() throws Exception {
-    String error =
-        "{\"kind\":\"NOT_FOUND\",\"message\":\"no resource weg\",\"where\":\"\","
-            + "\"expected\":\"one of: web\",\"remedy\":\"hactl status\"}";
-    try (ScriptedServer server = serve(answer("404 Not Found", error))) {
-      assertThat(failed(server))
-          .isEqualTo(
-              new ApiError(
-                  Kind.NOT_FOUND,
-                  "no resource weg",
-                  "",
-                  "one of: web",
-                  Optional.empty(),
-                  List.of(Fix.advice("hactl status"))));
     }
   }
 

@@ -111,7 +111,7 @@ class RecordsTest {
         .isEqualTo(
             "{\"base\":3,\"findings\":[],\"diff\":\"\","
                 + "\"plan\":{\"steps\":[],\"downtime\":[],\"risks\":[],\"failures\":[],\"warnings\":[]},"
-                + "\"revision\":null,\"cursor\":null}");
+                + "\"revision\":null,\"cursor\":null,\"losses\":[]}");
   }
 
   @SuppressWarnings({

@@ -33,7 +33,7 @@ final class ReplicaSetTest {
     }
   }
 
-  static List<Row> rows() {
+  static List<Row> reportedRows() {
     return List.of(
         new Row("in sync", set(PRIMARY, SECONDARY), BOTH, true, true),
         new Row(
@@ -70,7 +70,11 @@ final class ReplicaSetTest {
             List.of(BOB),
             true,
             false),
-        new Row("split brain, bob is Primary", splitBrain(), List.of(), false, false),
+        new Row("split brain, bob is Primary", splitBrain(), List.of(), false, false));
+  }
+
+  static List<Row> staleOrMarkedRows() {
+    return List.of(
         new Row(
             "was in sync, is no longer monitored",
             set(
@@ -103,7 +107,7 @@ final class ReplicaSetTest {
   }
 
   @ParameterizedTest
-  @MethodSource("rows")
+  @MethodSource({"reportedRows", "staleOrMarkedRows"})
   void answersEachQuestion(Row row) {
     assertThat(row.set().current()).isEqualTo(row.current());
     assertThat(row.set().survivesLossOf(ALICE)).isEqualTo(row.survivesLossOfAlice());

@@ -2,6 +2,7 @@ package ha.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import ha.backup.restic.RepositoryContents;
 import ha.model.backup.RepositoryAddress;
@@ -31,9 +32,7 @@ final class SharedListingTest {
   private Future<List<String>> waitingCaller(RepositoryAddress repository) throws Exception {
     var ids = new FutureTask<>(() -> listing.get(repository, this::list).ids());
     Thread thread = Thread.ofPlatform().daemon().start(ids);
-    while (thread.getState() != Thread.State.WAITING) {
-      Thread.sleep(5);
-    }
+    await().until(() -> thread.getState() == Thread.State.WAITING);
     return ids;
   }
 

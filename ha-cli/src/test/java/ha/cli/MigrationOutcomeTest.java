@@ -35,8 +35,10 @@ class MigrationOutcomeTest extends CommandTest {
     outages.add(outage("web", Outage.Cause.NODE_FENCED, Duration.ofSeconds(5)));
     daemon()
         .on(
-            Endpoints.OUTAGES,
-            _ -> new OutageReport(Samples.NOW, Samples.NOW, true, false, List.of(), outages));
+            Endpoints.CHECK_MIGRATIONS,
+            baseline ->
+                baseline.check(
+                    new OutageReport(Samples.NOW, Samples.NOW, true, false, List.of(), outages)));
   }
 
   @ParameterizedTest

@@ -124,7 +124,17 @@ final class Samples {
         List.of(gone(ALICE), gone(BOB), member(CAROL, 3)),
         List.of(unknown("vm1", "xen")),
         List.of(),
-        List.of(problem));
+        List.of(
+            SampleProblems.withoutCode(
+                Severity.ERROR,
+                Optional.empty(),
+                Optional.empty(),
+                quorum.reason(),
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                ""),
+            problem));
   }
 
   /** One of two has booted and waits for the other. */

@@ -23,7 +23,7 @@ public final class Format10Replies {
   /** This parses the reply, so do not call it on the core's thread. */
   public static ApiReply of(ApiReply reply) {
     return reply.body().contains("\"fixes\":")
-        ? new ApiReply(reply.status(), Json.text(withTexts(reply.read(Map.class))))
+        ? new ApiReply(reply.status(), Json.text(withTexts(Json.read(reply.body(), Map.class))))
         : reply;
   }
 

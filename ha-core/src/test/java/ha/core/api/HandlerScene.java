@@ -10,8 +10,10 @@ import ha.api.Endpoints;
 import ha.api.MetricFacts;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.api.StatusProblem;
 import ha.core.api.config.ApplyHandler;
 import ha.core.api.view.ApiView;
+import ha.core.api.view.QuorumProblems;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiEffect;
 import ha.core.call.ApiReply;
@@ -21,6 +23,7 @@ import ha.core.controller.state.FormerConfigurations;
 import ha.core.controller.state.InFlight;
 import ha.core.controller.state.LeaderView;
 import ha.core.controller.state.NodeReport;
+import ha.core.controller.state.PendingHostChecks;
 import ha.membership.agreement.Build;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -32,7 +35,9 @@ import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
+import ha.model.message.Fix;
 import ha.model.plan.Plan;
+import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 import ha.model.yaml.YamlReader;
@@ -40,6 +45,7 @@ import ha.policy.Scheduler;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -110,10 +116,13 @@ public abstract class HandlerScene {
 
   protected ApiView leadingIn(int format) {
     TreeMap<NodeName, NodeReport> reports = new TreeMap<>();
-    members.forEach(m -> reports.put(m, NodeReport.EMPTY));
-    reports.replace(BOB, new NodeReport(0, onBob, List.of(), new TreeMap<>(), false, List.of()));
-    reports.put(
-        ALICE, new NodeReport(1, onAlice, runningOnAlice, new TreeMap<>(), false, List.of()));
+    var checked =
+        new TreeMap<>(
+            Map.of(PendingHostChecks.ATTRIBUTE, new PendingHostChecks(List.of()).write()));
+    members.forEach(
+        m -> reports.put(m, new NodeReport(0, List.of(), List.of(), checked, false, List.of())));
+    reports.replace(BOB, new NodeReport(0, onBob, List.of(), checked, false, List.of()));
+    reports.put(ALICE, new NodeReport(1, onAlice, runningOnAlice, checked, false, List.of()));
     return new ApiView(
         AT,
         ALICE,
@@ -143,7 +152,10 @@ public abstract class HandlerScene {
   }
 
   protected ApiView alone() {
-    Waiting waiting = new Waiting(List.of(BOB), AT, "bob is not heard", Optional.empty());
+    StatusProblem problem =
+        StatusProblem.of(Severity.ERROR, new QuorumProblems.ElectionInProgress("bob is not heard"))
+            .withFixes(List.of(Fix.advice("start bob")));
+    Waiting waiting = new Waiting(List.of(BOB), AT, problem.text(), Optional.of(problem));
     return new ApiView(
         AT,
         ALICE,

@@ -96,7 +96,7 @@ record BridgeAdvice(
                 .formatted(BRIDGE, port))
         .and(
             NetworkAdvice.command(
-                "cp --backup=numbered " + file.path() + " /root/interfaces.before-bridge"))
+                "cp --backup=numbered " + file.path() + " /var/backups/interfaces.before-bridge"))
         .and(NetworkAdvice.command("cat >" + file.path(), newFile()))
         .and(lease.map(DhcpLease::advice).orElse(NetworkAdvice.NONE));
   }

@@ -76,7 +76,7 @@ final class InterfacesAdviceTest {
     assertThat(commands())
         .isEqualTo(
             """
-            cp --backup=numbered /etc/network/interfaces /root/interfaces.before-bridge
+            cp --backup=numbered /etc/network/interfaces /var/backups/interfaces.before-bridge
             cat >/etc/network/interfaces <<'END'
             source /etc/network/interfaces.d/*
 

@@ -43,6 +43,7 @@ final class GuestProblemsTest {
     List<StatusProblem> problems = afterReportBy("alice");
     assertThat(problems)
         .singleElement()
+        .extracting(problem -> problem.code() + problem.remedy())
         .asString()
         .contains("guest-not-thawed", "hactl restart web", "hactl vm set web freeze=false");
     assertThat(Alert.kindOf(problems.getFirst())).isEqualTo(AlertKind.ERROR);

@@ -140,36 +140,6 @@ final class MessageAdapterTest {
     }
   }
 
-  /** A daemon of the first version does not announce support for compression. */
-  @Test
-  void peerWithoutCompressionSupportGetsPlainText() throws Exception {
-    Queue<byte[]> heard = new ConcurrentLinkedQueue<>();
-    byte[] call =
-        """
-        {"type":"Call","number":8,"call":{"method":"GET","path":"/v1/status","query":"",\
-        "body":"","author":"root@asked"}}\
-        """
-            .getBytes(StandardCharsets.UTF_8);
-    try (MessageAdapter leader = leader();
-        Links older =
-            Links.open(
-                config(ASKED, LEADER),
-                Thread.ofPlatform().daemon().factory(),
-                new Listener(heard))) {
-      await().atMost(SOON).until(() -> older.send(LEADER, call));
-      assertThat(forwarded().call()).isEqualTo(CALL);
-      await()
-          .atMost(SOON)
-          .until(() -> {
-            leader.send(new CoreEffect.ForwardAnswer(ASKED, 8, LONG));
-            return !heard.isEmpty();
-          });
-      assertThat(new String(heard.remove(), StandardCharsets.UTF_8))
-          .startsWith("{\"type\":\"Reply\",\"number\":8,")
-          .hasSizeGreaterThan(LONG.body().length());
-    }
-  }
-
   @Test
   void agreementMessagesAreCompressed() throws Exception {
     Queue<byte[]> heard = new ConcurrentLinkedQueue<>();

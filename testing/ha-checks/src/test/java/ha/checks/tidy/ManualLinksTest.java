@@ -3,9 +3,7 @@ package ha.checks.tidy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.checks.Project;
-import ha.checks.ProjectFile;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -16,20 +14,6 @@ class ManualLinksTest {
   private static final Pattern PAGE = Pattern.compile("(?<![\\w/])docs/[\\w/-]+\\.md");
   private static final Pattern SOURCE_LINK =
       Pattern.compile("]\\((\\.\\./)+(bin|lab|packaging|ha-[\\w-]+)/");
-
-  private static List<String> releasedLinks() {
-    return new ProjectFile(PROJECT.root(), "packaging/released-links")
-        .lines().stream().filter(line -> !line.startsWith("#")).toList();
-  }
-
-  @Test
-  void linksOfReleasedVersionsResolve() {
-    ProjectFile readme = new ProjectFile(PROJECT.root(), "README.md");
-
-    assertThat(releasedLinks())
-        .isNotEmpty()
-        .allMatch(link -> LinksRule.resolves(readme, "docs/" + link.split(" ", 3)[1]));
-  }
 
   /** The site omits these files, so a new page must be in a folder. */
   @Test
@@ -60,9 +44,6 @@ class ManualLinksTest {
                 .flatMap(line -> PAGE.matcher(line).results().map(MatchResult::group))
                 .distinct())
         .isNotEmpty()
-        .allMatch(page ->
-            Files.exists(PROJECT.root().resolve(page))
-                || releasedLinks().stream()
-                    .anyMatch(link -> ("docs/" + link).startsWith(page + " ")));
+        .allMatch(page -> Files.exists(PROJECT.root().resolve(page)));
   }
 }

@@ -39,7 +39,7 @@ final class TextMatchRule implements Rule {
       Pattern.compile(
           ".*/(O2cbKernel|CommandRunner|DrbdDriver|DiskHead|Umount|IpTool|ScriptChannel|LinkProbeSocket"
               + "|FailureOutput|Kind|WebhookReader|FileFormat|ReplicaComparison"
-              + "|DiskCommands|MigrationSsh|Restic|ResticException)\\.java");
+              + "|UpgradeMark|FenceCheckDetail|DiskCommands|MigrationSsh|Restic|ResticException)\\.java");
 
   @Override
   public Stream<Finding> check(Project project) {

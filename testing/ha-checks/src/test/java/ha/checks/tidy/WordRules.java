@@ -47,6 +47,8 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               Pattern.compile(".*/(RestoreRunner|ImageSandbox)\\.java"),
               // The names of the bonding driver's files in sysfs.
               Pattern.compile("ha-agents/.*/(KernelSensors|HostSensorsTest)\\.java"),
+              // The options of a bond in ifupdown's files.
+              Pattern.compile("ha-setup/.*/(BridgeAdvice|InterfacesAdviceTest)\\.java"),
               // The name of the sysfs directory with the devices below a block device.
               Pattern.compile("ha-backup/.*/DiskCourtesy(Test)?\\.java"),
               // Writes CIBs and reads Pacemaker's answers.
