@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 import time
 import uuid
 from collections.abc import Iterator
@@ -26,7 +27,6 @@ VOLUMES = {
     "ext4": "--size 64M --filesystem ext4 --mount /srv/ext4",
     "xfs": "--size 320M --filesystem xfs --mount /srv/xfs",
     "ocfs2": "--size 1G --shared ocfs2 --mount /srv/ocfs2",
-    "gfs2": "--size 512M",
 }
 GFS2_MOUNT = """\
   gfs2-fs: {{agent: filesystem, with: {{device: {device}, directory: /srv/gfs2, type: gfs2}}, depends-on: gfs2}}
@@ -93,15 +93,12 @@ class Proof:
 
     def file(self, name: str, node: StockMachine, kind: str) -> None:
         """An overwrite changes no metadata, so it cannot rely on the flush of a journal commit."""
-        path, loop_options = f"/srv/{kind}/{uuid.uuid4().hex}.raw", ""
+        path = f"/srv/{kind}/{uuid.uuid4().hex}.raw"
         node.must(f"until mountpoint -q /srv/{kind}; do sleep 1; done; fallocate -l 1M {path}; sync {path}", PATIENCE)
-        if kind == "gfs2":  # The VM agents do this. Only that of libvirt can run here; see guest().
-            node.must(f"chattr +S {path}")
-            loop_options = "--direct-io=on"
         self.device(f"{name}, first write", node, path, qemu_mode(kind))
         self.device(f"{name}, overwrite", node, path, qemu_mode(kind))
         loop = node.must(f"losetup --find --show {path}").strip()
-        node.must(f"udevadm settle; [ -z '{loop_options}' ] || losetup {loop_options} {loop}")
+        node.must("udevadm settle")
         self.device(f"{name}, Xen's loop device", node, loop)
         node.must(f"losetup --detach {loop}")
 
@@ -122,13 +119,13 @@ class Proof:
 
     def power_cut(self, node: StockMachine) -> None:
         """A block on the medium is still lost if its file's extents are not. Each write here changes an extent."""
-        files = {f"/srv/{kind}/preallocated.raw": qemu_mode(kind) for kind in ("ext4", "xfs", "gfs2", "ocfs2")}
+        files = {f"/srv/{kind}/preallocated.raw": qemu_mode(kind) for kind in ("ext4", "xfs", "ocfs2")}
         files["/srv/ocfs2/reflinked.raw"] = qemu_mode("ocfs2")
         files[CONTROL] = DIRECT
         for path in files:
             node.must(f"fallocate -l {WRITES}M {path}", PATIENCE)
         node.must(
-            f"""set -e; chattr +S /srv/gfs2/preallocated.raw; cd /srv/ocfs2
+            f"""set -e; cd /srv/ocfs2
             dd if=/dev/zero of=reflinked.raw bs=1M count={WRITES} conv=notrunc,fsync
             cp --reflink=always reflinked.raw snapshot.raw; sync""",
             PATIENCE,
@@ -170,6 +167,7 @@ def set_up(run: Run) -> None:
 def mount_gfs2(run: Run) -> None:
     """Without a lock manager, which has no part in a flush."""
     lab = run.lab
+    hactl(run, lab.alice, "volume create gfs2 --size 512M")
     node = primary(run, "gfs2")
     device = node.must("drbdadm sh-dev gfs2/0").strip()
     node.must(f"mkfs.gfs2 -O -K -p lock_nolock -j 1 -J 16 {device}", PATIENCE)
@@ -198,6 +196,14 @@ def require_remount(run: Run, kind: str) -> None:
     run.say(f"{kind} had {changed.strip()}, and was remounted after {time.monotonic() - began:.0f} s")
 
 
+def require_gfs2_warning(run: Run) -> None:
+    """The lab's disks have no FUA. The manual states that GFS2 then loses writes, and that the status reports it."""
+    lab = run.lab
+    hactl(run, lab.alice, "start mail --yes --timeout 10min")
+    lab.wait("the status reports the risk on GFS2", lambda: "FUA" in str(lab.status(lab.alice)["problems"]), PATIENCE)
+    hactl(run, lab.alice, "stop mail --force --yes --timeout 10min")
+
+
 def flushes(run: Run) -> None:
     """Flushes reach the disk from each kind of volume and disk file, with and without a peer and an LVM snapshot."""
     set_up(run)
@@ -211,15 +217,19 @@ def prove(run: Run) -> None:
         proof.volume("connected", volume)
     for kind in ("ocfs2", "ext4"):
         require_remount(run, kind)
-    hardware = f"{GUESTS['tiny']} {PLATFORM} --file-system gfs2-fs"
-    hactl(run, primary(run, "gfs2"), f"vm create {VM} --image /mnt/tiny.qcow2 {hardware} --no-start")
+    hardware = f"{GUESTS['tiny']} {PLATFORM} --no-start"
+    shutil.copy(IMAGES / "tiny-mail.qcow2", SHARE)
+    hactl(run, lab.alice, f"vm create {VM} --image /mnt/tiny.qcow2 {hardware} --file-system ocfs2")
+    hactl(run, primary(run, "gfs2"), f"vm create mail --image /mnt/tiny-mail.qcow2 {hardware} --file-system gfs2-fs")
     run.act("bob shuts down")
     lab.bob.must("systemctl stop had; sync", TIMEOUT)
     hactl(run, lab.alice, "volume create single --size 32M")
     for volume in (*VOLUMES, "single"):
         proof.volume("alone", volume)
     hactl(run, lab.alice, f"start {VM} --yes --timeout 10min")
-    proof.guest("a VM on GFS2, alone")
+    proof.guest("a VM on OCFS2, alone")
+    hactl(run, lab.alice, f"stop {VM} --force --yes --timeout 10min")
+    require_gfs2_warning(run)
     proof.power_cut(lab.alice)
     if proof.failures:
         raise LabError("; ".join(proof.failures))

@@ -3,10 +3,11 @@
 import shutil
 import subprocess
 import time
+from functools import partial
 from itertools import pairwise
 from pathlib import Path
 
-from stack import layout, records, stock, stock_faults, vm_faults, volume_faults, wire_bridges
+from stack import disk_files, layout, records, stock, stock_faults, vm_faults, volume_faults, wire_bridges
 from stack.failure_setups import add_witness
 from stack.lab import EMULATION, Lab
 from stack.machine import LabError, Machine
@@ -85,7 +86,7 @@ def create_cluster(run: Run) -> None:
 
 
 def create_vm(lab: Lab) -> None:
-    """Uses only commands of format 5, whose default start timeout is too short for these hosts."""
+    """The default start timeout is too short for these hosts."""
     image = f"--image /mnt/{lab.guest}.qcow2 --ssh-key {layout.NODE_KEY}.pub"
     hardware = f"{stock.GUESTS[lab.guest]} --physical-disk /dev/{stock.DISKS[0]} --hypervisor qemu"
     lab.hactl(lab.alice, f"vm create {VM} {image} {hardware} --no-start", TIMEOUT)
@@ -140,7 +141,7 @@ def install_packages(run: Run, nodes: list[Machine]) -> str:
     return version
 
 
-def upgrade(run: Run, remaining: list[Machine]) -> None:
+def upgrade(run: Run, remaining: list[Machine], storage: stock_faults.Storage = stock_faults.OWN_VOLUME) -> None:
     """Upgrades the hosts that still have the old packages."""
     lab = run.lab
     before, old_format = identities(lab), cluster_format(lab)
@@ -156,7 +157,7 @@ def upgrade(run: Run, remaining: list[Machine]) -> None:
     lab.wait(f"the format is above {old_format}", lambda: cluster_format(lab) > old_format, PATIENCE, pause=3)
     run.say(f"all daemons run {version}, and the format was raised from {old_format} to {cluster_format(lab)}")
     await_startup_caches(lab)
-    stock_faults.recover(run)
+    stock_faults.recover(run, storage=storage)
     if (after := identities(lab)) != before:
         raise LabError(f"the upgrade has disturbed a host or the VM: {before} before, {after} afterward")
     pause = max(later.at - earlier.at for earlier, later in pairwise(records.told(VM)[first_record:]))
@@ -179,8 +180,29 @@ def migrate_and_fail_over(run: Run) -> None:
     stock_faults.recover(run)
 
 
-def package_upgrade(run: Run) -> None:
+def upgrade_disk_files(run: Run) -> None:
+    """The mounts get their barriers, and one migration ends the direct I/O of a guest that 1.2.0 has started."""
+    lab = run.lab
+    disk_files.set_up(run)
+    upgrade(run, lab.each(), stock_faults.DISK_FILES)
+    barrier = f"findmnt --output OPTIONS {disk_files.DIRECTORY} | grep barrier=1"
+    lab.wait("both mounts have barriers", lambda: all(node.run(barrier)[0] == 0 for node in lab.each()), PATIENCE)
+    for vm in stock_faults.DISK_FILES.vms:
+        before = records.latest(vm)
+        source, target = lab.nodes[before.node], lab.nodes[layout.other(before.node)]
+        source.must(f"until hactl status | grep -q 'hactl migrate {vm}'; do sleep 3; done", PATIENCE)
+        execute(run, source, f"hactl migrate {vm} --to {target.name} --yes --timeout 10min")
+        lab.wait(f"{vm} writes on {target.name}", partial(writes, vm, target.name), PATIENCE)
+        if "cache='none'" in target.must(f"virsh dumpxml {vm}") or records.latest(vm).boot != before.boot:
+            raise LabError(f"{vm} has restarted, or still uses direct I/O")
+    stock_faults.recover(run, storage=stock_faults.DISK_FILES)
+
+
+def package_upgrade(run: stock_faults.StorageRun) -> None:
     """The packages of --upgrade-to replace those of --build under a running VM, which then migrates and fails over."""
+    if run.disk_files:
+        upgrade_disk_files(run)
+        return
     if runs_versions(run.lab, dict.fromkeys(layout.NODES, old_version())) and records.latest(VM):
         await_health(run)
     else:

@@ -27,7 +27,8 @@ import java.util.function.Supplier;
  * Makes the writes of a VM to its disk files on GFS2 durable (S15). GFS2's fsync(2) flushes the
  * disk only if the inode has changed, which an overwrite does not always cause. A direct write to a
  * file with the attribute {@code S} bypasses the disk's cache instead. Both settings apply to files
- * that are already open.
+ * that are already open. The bypass needs a device with forced unit access (FUA). Since Linux 6.11,
+ * DRBD offers that only if its disk does, and this class can then only report the risk.
  *
  * <p>On OCFS2, direct writes are the unsafe ones. An open file cannot be changed there, so this
  * class only reports it; see {@link ha.host.domain.BufferedDisks}.
@@ -44,12 +45,15 @@ public final class DiskFileFlushes {
    * The files of a running VM. They are looked up once, because GFS2 blocks during a recovery.
    *
    * @param version the value of the definition from which they were read
-   * @param direct the files on GFS2, by their real paths
+   * @param onGfs2 the files on GFS2, by their real paths
    * @param marked the files that have got the attribute
    * @param directOnOcfs2 the files that need a migration or a restart
    */
   private record OpenFiles(
-      Object version, Map<Path, Boolean> direct, Set<Path> marked, List<Path> directOnOcfs2) {}
+      Object version, Map<Path, Gfs2File> onGfs2, Set<Path> marked, List<Path> directOnOcfs2) {}
+
+  /** {@code device} has the major and minor number of the file system. */
+  private record Gfs2File(boolean direct, String device) {}
 
   private final ClusterView cluster;
   private final Path system;
@@ -89,8 +93,9 @@ public final class DiskFileFlushes {
         files = find(version, disks.get());
         known.put(call.resource(), files);
       }
-      for (Path file : files.direct().keySet()) {
-        protect(call, files, file)
+      for (var entry : files.onGfs2().entrySet()) {
+        Path file = entry.getKey();
+        protect(call, files, file, entry.getValue())
             .map(why -> "a power loss can lose flushed writes to " + file + " on GFS2: " + why)
             .ifPresent(problems::add);
       }
@@ -113,25 +118,36 @@ public final class DiskFileFlushes {
 
   private OpenFiles find(Object version, List<GuestDisk> disks) throws IOException {
     Mounts mounts = Mounts.seenBy(system.resolve("proc/self"));
-    Map<Path, Boolean> direct = new TreeMap<>();
+    Map<Path, Gfs2File> onGfs2 = new TreeMap<>();
     List<Path> directOnOcfs2 = new ArrayList<>();
     for (GuestDisk disk : disks) {
       Path file = Path.of(disk.path()).toRealPath();
-      String type = mounts.of(file).map(Mount::type).orElse("");
+      Optional<Mount> mount = mounts.of(file);
+      String type = mount.map(Mount::type).orElse("");
       if (type.equals("gfs2")) {
-        direct.put(file, disk.direct());
+        onGfs2.put(file, new Gfs2File(disk.direct(), mount.orElseThrow().device()));
       } else if (type.equals("ocfs2") && disk.direct()) {
         directOnOcfs2.add(file);
       }
     }
-    return new OpenFiles(version, direct, ConcurrentHashMap.newKeySet(), directOnOcfs2);
+    return new OpenFiles(version, onGfs2, ConcurrentHashMap.newKeySet(), directOnOcfs2);
   }
 
   /** Returns the reason if the file stays unprotected. */
-  private Optional<String> protect(AgentCall call, OpenFiles files, Path file)
+  private Optional<String> protect(AgentCall call, OpenFiles files, Path file, Gfs2File open)
       throws InterruptedException, IOException {
+    Path queue = system.resolve("sys/dev/block").resolve(open.device()).resolve("queue");
+    if (OptionalFiles.text(queue.resolve("write_cache")).equals(Optional.of("write through"))) {
+      return Optional.empty();
+    }
+    if (OptionalFiles.text(queue.resolve("fua")).equals(Optional.of("0"))) {
+      // A buffered loop device still gets most flushes, and a direct one would get none.
+      return Optional.of(
+          "the disk has a volatile write cache, and no forced unit access (FUA); turn that cache"
+              + " off and reboot, or use OCFS2");
+    }
     List<Path> loops = new LoopsAndSwaps(call, system).loopsOf(file);
-    if (loops.isEmpty() && !files.direct().getOrDefault(file, false)) {
+    if (loops.isEmpty() && !open.direct()) {
       return Optional.of("the VM does not use direct I/O; use cache='none', or a raw file on Xen");
     }
     List<Command> commands = new ArrayList<>();

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lab's scenario {@code flushes} shows on a real GFS2 that these commands have the effect. */
 final class DiskFileFlushesTest {
   @TempDir Path directory;
   private final MountDouble host = new MountDouble();
@@ -113,6 +112,21 @@ final class DiskFileFlushesTest {
     failing = "losetup";
     assertDegraded(false, "Invalid argument");
     assertThat(commands).noneMatch(command -> command.startsWith("chattr"));
+  }
+
+  /**
+   * In the lab, 20 flushed writes to such a device caused no flush, with the attribute or without.
+   */
+  @Test
+  void aWriteCacheWithoutFuaIsReportedAndTheLoopDeviceStaysBuffered() throws Exception {
+    attachLoopDevice();
+    host.write("sys/dev/block/147:0/queue/fua", "0\n");
+    host.write("sys/dev/block/147:0/queue/write_cache", "write back\n");
+    assertDegraded(false, "FUA");
+
+    host.write("sys/dev/block/147:0/queue/write_cache", "write through\n");
+    assertThat(after(Operation.MONITOR, file, false)).isEqualTo(AgentResult.OK);
+    assertThat(commands).isEmpty();
   }
 
   @Test
