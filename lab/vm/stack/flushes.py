@@ -223,6 +223,7 @@ def prove(run: Run) -> None:
     hactl(run, primary(run, "gfs2"), f"vm create mail --image /mnt/tiny-mail.qcow2 {hardware} --file-system gfs2-fs")
     run.act("bob shuts down")
     lab.bob.must("systemctl stop had; sync", TIMEOUT)
+    lab.bob.lose_power()  # After its own power cut, alice continues only if bob is off.
     hactl(run, lab.alice, "volume create single --size 32M")
     for volume in (*VOLUMES, "single"):
         proof.volume("alone", volume)

@@ -3,8 +3,10 @@ package ha.api;
 import ha.model.ResourceId;
 import ha.model.key.Spelling;
 import ha.model.message.Fix;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Data or a protection that the cluster would lose with a new configuration.
@@ -62,14 +64,23 @@ public record ConfigLoss(LossKind kind, String name, String text) {
   /** The refusal of a configuration that has these losses. */
   public static ApiError refusal(List<ConfigLoss> losses) {
     String options = losses.stream().map(ConfigLoss::option).collect(Collectors.joining(" "));
+    return refusal(losses, Fix.advice("to accept the loss, repeat the command with " + options));
+  }
+
+  /** The same for an edit that was saved in {@code file}. */
+  public static ApiError refusal(List<ConfigLoss> losses, Path file) {
+    Object[] options =
+        losses.stream().flatMap(loss -> Stream.of(loss.option().split(" ", 2))).toArray();
+    return refusal(losses, Fix.hactl("apply", file).with(options).after("to accept the loss, run"));
+  }
+
+  private static ApiError refusal(List<ConfigLoss> losses, Fix accept) {
     return ApiError.of(
             RequestError.LOSS_NOT_ALLOWED,
             "nothing was changed, because this configuration loses data or ends a protection: "
                 + losses.stream().map(ConfigLoss::text).collect(Collectors.joining("; ")),
-            Fix.hactl("config", "show").after("to keep a setting, copy it from the output of"),
-            Fix.advice(
-                "to accept the loss, run hactl apply, config edit or config rollback with "
-                    + options))
+            Fix.hactl("config", "show").after("to start from the current settings, run"),
+            accept)
         .withLosses(losses);
   }
 }

@@ -239,7 +239,7 @@ public final class Endpoints {
           "/v1/jobs/start",
           JobRequest.class,
           JobAnswer.class,
-          "check the nodes, plan a job for a volume, and start it unless this is a dry run");
+          "check the nodes, plan a job, and start it unless this is a dry run");
 
   public static final Endpoint<JobCancel, Job> CANCEL_JOB =
       post("/v1/jobs/cancel", JobCancel.class, Job.class, "cancel a job");

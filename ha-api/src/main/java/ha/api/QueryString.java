@@ -2,7 +2,9 @@ package ha.api;
 
 import ha.model.json.Json;
 import ha.model.json.RequestShape;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +59,15 @@ public final class QueryString {
       if (parameter.getType() != Optional.class && !values.containsKey(parameter.getName())) {
         throw new IllegalArgumentException(
             "the required query parameter '" + parameter.getName() + "' is missing");
+      }
+      Type value =
+          parameter.getGenericType() instanceof ParameterizedType optional
+              ? optional.getActualTypeArguments()[0]
+              : parameter.getType();
+      String given = values.get(parameter.getName());
+      if (given != null && value instanceof Class<?> choice && choice.isEnum()) {
+        RequestShape.requireConstant(
+            choice, given, "query parameter '" + parameter.getName() + "'");
       }
     }
     return RequestLimits.read(Json.bytes(values), type);

@@ -89,7 +89,7 @@ class ClientRequestTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"\"\"", "3600"})
+  @ValueSource(strings = {"\"\"", "3600", "\"10s\""})
   void aTimeIsNeitherEmptyNorANumber(String until) {
     String json =
         """
@@ -99,7 +99,9 @@ class ClientRequestTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read(json, OrderRequest.class))
-        .withMessage("field 'order.until' must be a string in the format of ISO 8601");
+        .withMessage(
+            "field 'order.until' must be a string in the format of ISO 8601, such as"
+                + " 2027-01-31T12:00:00Z");
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import ha.api.Queries.OfHistory;
 import ha.api.Queries.OfProgress;
 import ha.api.Queries.OfResource;
 import ha.api.Queries.OfRevision;
+import ha.api.UsageMessages.OfVmHistory;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.time.Duration;
@@ -37,6 +38,13 @@ class QueryStringTest {
   @MethodSource("queries")
   void comesBackAsItWas(Record query) {
     assertThat(QueryString.read(QueryString.of(query), query.getClass())).isEqualTo(query);
+  }
+
+  @Test
+  void aMistypedChoiceIsNamed() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> QueryString.read("vm=web&period=hour", OfVmHistory.class))
+        .withMessage("unknown value in query parameter 'period'; did you mean 'HOUR'?");
   }
 
   @Test

@@ -12,6 +12,7 @@ import ha.api.Endpoints;
 import ha.api.PlanSummary;
 import ha.model.ResourceId;
 import ha.model.ledger.Revision;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -80,6 +81,7 @@ class ConfigLossTest extends CommandTest {
     assertThat(refused.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(refused.err())
         .contains("db is removed; all alerts end", "--remove-vm db --allow-loss alerts");
+    assertThat(refused.out().contains("+changed")).isEqualTo(command.contains("--dry-run"));
     Run json = hactl(command + " --remove-vm db --output json");
     assertThat(json.out() + json.err()).contains("\"ALERTS\"").doesNotContain("\"VM\"");
     assertThat(commits()).isEmpty();
@@ -97,6 +99,13 @@ class ConfigLossTest extends CommandTest {
 
     assertThat(hactl(command + " --allow-loss unchecked").code()).isZero();
     assertThat(commits()).hasSize(1);
+  }
+
+  @Test
+  void aRefusedEditNamesTheCommandThatAppliesIt() {
+    assertThat(ConfigLoss.refusal(LOSSES, Path.of("draft.yaml")).fixes().getLast().command())
+        .containsExactly(
+            "hactl", "apply", "draft.yaml", "--remove-vm", "db", "--allow-loss", "alerts");
   }
 
   @Test

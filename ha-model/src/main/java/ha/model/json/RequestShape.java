@@ -108,9 +108,7 @@ public final class RequestShape {
     } else if (raw == String.class) {
       expect(in.hasToken(JsonToken.VALUE_STRING), path, "a string");
     } else if (raw == Instant.class || raw == Duration.class) {
-      // Jackson would read an empty string as an absent value, and thus as "no time limit".
-      boolean text = in.hasToken(JsonToken.VALUE_STRING) && !in.getString().isBlank();
-      expect(text, path, "a string in the format of ISO 8601");
+      time(raw, path);
     } else if (raw.isEnum()) {
       constant(raw, path);
     } else if (type.isCollectionLikeType()) {
@@ -134,11 +132,29 @@ public final class RequestShape {
     return in.currentToken().isNumeric();
   }
 
+  /** Jackson would read an empty string as an absent value, and thus as "no time limit". */
+  private void time(Class<?> type, String path) {
+    String expected =
+        "a string in the format of ISO 8601, such as "
+            + (type == Duration.class ? "PT10S" : "2027-01-31T12:00:00Z");
+    expect(in.hasToken(JsonToken.VALUE_STRING) && !in.getString().isBlank(), path, expected);
+    try {
+      var _ = Json.MAPPER.convertValue(in.getString(), type);
+    } catch (JacksonException e) {
+      expect(false, path, expected);
+    }
+  }
+
   private void constant(Class<?> type, String path) {
     expect(in.hasToken(JsonToken.VALUE_STRING), path, "a string");
+    requireConstant(type, in.getString(), "field '" + path + "'");
+  }
+
+  /** {@code place} names the field or parameter that has the value. */
+  public static void requireConstant(Class<?> type, String value, String place) {
     List<String> known = Stream.of(type.getEnumConstants()).map(Object::toString).toList();
-    if (!known.contains(in.getString())) {
-      throw unknown("value in field '" + path + "'", in.getString(), known);
+    if (!known.contains(value)) {
+      throw unknown("value in " + place, value, known);
     }
   }
 

@@ -114,6 +114,11 @@ final class ApplyRunner {
   private void requireNoLoss(DefinitionsFile file, ApplyAnswer dry) {
     List<ConfigLoss> losses = dry.losses().orElse(List.of());
     if (!losses.isEmpty()) {
+      if (preview.dryRun() && !context.json()) {
+        Page page = context.page();
+        DiffView.onto(page, dry.diff());
+        context.print(page.gap());
+      }
       throw new CommandFailure(ConfigLoss.refusal(losses));
     }
     if (dry.losses().isEmpty()

@@ -3,6 +3,7 @@ package ha.cli.command.config;
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
+import ha.api.ConfigLoss;
 import ha.cli.CommandFailure;
 import ha.cli.Consent;
 import ha.cli.Context;
@@ -71,9 +72,12 @@ final class EditCommand implements Callable<Integer> {
       }
       return exitCode;
     } catch (CommandFailure e) {
+      ApiError error =
+          e.error().losses().isEmpty()
+              ? e.error()
+              : ConfigLoss.refusal(e.error().losses(), draft.file());
       throw draft.isModified()
-          ? new CommandFailure(
-              e.error().withMessage(e.error().message() + "; your changes are " + kept))
+          ? new CommandFailure(error.withMessage(error.message() + "; your changes are " + kept))
           : e;
     } finally {
       notice.cancel();

@@ -47,7 +47,7 @@ record RestoreAnswer(JudgedVm vm) {
     for (BackupHealth backup : backups) {
       var missing =
           VerdictCode.VM_NOT_BACKED_UP.reason(
-              "it has no backup yet", Fix.hactl("vm", "backup", "run", "NAME"));
+              "no backup exists yet", Fix.hactl("vm", "backup", "run", "NAME"));
       if (backup.lastBackup().isEmpty()) {
         answer.fault(missing);
       }
