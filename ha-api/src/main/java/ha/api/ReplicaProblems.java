@@ -6,7 +6,6 @@ import ha.model.Sizes;
 import ha.model.message.Fix;
 import ha.model.message.Message;
 import ha.model.message.ProblemKind;
-import java.util.List;
 
 /** Problems of replicated volumes. */
 public interface ReplicaProblems {

@@ -40,7 +40,10 @@ public final class InlineVmFixture {
             "1",
             "disks.root.size",
             "1GiB",
-            "networks.lan.bridge", "br0", "iso", "/srv/debian.iso");
+            "networks.lan.bridge",
+            "br0",
+            "iso",
+            "/srv/debian.iso");
     var spec = new VmSpec(List.of("root"), List.of("lan"), false, new TreeMap<>(values));
     var platform = new VmPlatform("pc-q35-7.2", "EPYC", List.of());
     String definition = InlineVms.definition(InlineVms.record(vm, spec, platform, volume));

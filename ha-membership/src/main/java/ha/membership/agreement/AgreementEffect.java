@@ -85,11 +85,7 @@ public sealed interface AgreementEffect {
   /** Abort even a running fence attempt, because an administrator confirmed the peer off. */
   record AbortFence(NodeName node, String reason) implements AgreementEffect {}
 
-  /**
-   * This node leads the term and may act.
-   *
-   * @param format the cluster's format, which all members support
-   */
+  /** This node leads the term and may act. */
   record Leading(Term term, SortedMap<NodeName, Member> members) implements Notification {
     public Leading {
       members = FixedMap.copyOf(members);

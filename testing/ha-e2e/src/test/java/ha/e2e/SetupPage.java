@@ -63,7 +63,8 @@ record SetupPage(Browser browser, TestCluster cluster) {
   /** The servers have no LVM, so the daemon refuses the VM after it has planned the request. */
   private void importOva() throws IOException {
     Path export = Files.createDirectory(cluster.site().root().resolve("export"));
-    Files.copy(Path.of("../../ha-vm/src/test/resources/ova/vmware.ovf"), export.resolve("shop.ovf"));
+    Files.copy(
+        Path.of("../../ha-vm/src/test/resources/ova/vmware.ovf"), export.resolve("shop.ovf"));
     Files.write(export.resolve("disk1.vmdk"), new byte[700]);
     Files.write(export.resolve("shop.nvram"), new byte[1]);
     Path ova = export.resolveSibling("shop.ova");

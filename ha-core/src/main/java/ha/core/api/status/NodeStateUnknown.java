@@ -66,7 +66,7 @@ public record NodeStateUnknown(NodeName node, List<ResourceId> waiting, boolean 
                 + node
                 + (disconnected
                     ? " is stopped and its replicas are disconnected, so the node may be powered"
-                          + " off"
+                        + " off"
                     : " is stopped, so it is unknown whether the node still runs")
                 + (waiting.isEmpty()
                     ? ""
