@@ -148,7 +148,7 @@ function Drawing({ asked, events, outages, nodes, start, zoomed, setZoomed }) {
 
 /** @param {{ report: import("../base/answer.js").Asked<Answers["outages"]>, outages: OutageItem[] }} props */
 function Outages({ report, outages }) {
-  return answered(report, (answer) => h(OutageTable, { outages, report: answer }));
+  return answered(report, () => h(OutageTable, { outages }));
 }
 
 /** @param {Found & { from: number }} props */

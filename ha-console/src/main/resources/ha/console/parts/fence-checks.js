@@ -81,7 +81,9 @@ export function FenceChecks({ name }) {
             ),
           ),
         ),
-        ...warnings.map(({ text, fixes }) => el("p", signed("doubtful", `${text}; ${fixesText(fixes)}`))),
+        ...warnings.map(({ text, fixes }) =>
+          el("p", signed("doubtful", `${text}; ${fixesText(fixes)}`)),
+        ),
       ];
     },
   );

@@ -57,8 +57,8 @@ export const phasesText = (item) =>
         .join(", ")
     : "";
 
-/** @param {{ outages: OutageItem[], report: Answers["outages"] }} props */
-export function OutageTable({ outages, report }) {
+/** @param {{ outages: OutageItem[] }} props */
+export function OutageTable({ outages }) {
   if (!outages.length) return nothing("No outages in this period.");
   return table(
     ["Service", "Start", "Duration", "Cause", "Result"],
