@@ -25,13 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file has the output of {@code restic snapshots --json}. */
 final class LargeListingTest implements Commands {
-  private static final String SNAPSHOT =
-      """
-      {"time":"2027-01-05T10:20:11.153214507Z","tree":"%1$s","paths":["/root.raw"],\
-      "hostname":"alice","username":"root","tags":["ha-kind=vm","ha-name=web",\
-      "ha-source=0b1f6f0e-3c55-4d0c-9a53-6d1c3f8f7a10","ha-data"],"id":"%1$s","short_id":"00000000"}\
-      """;
-
   private final Path root;
   private final Path output;
 
@@ -66,7 +59,14 @@ final class LargeListingTest implements Commands {
   private void write(int snapshots) throws IOException {
     try (Writer out = Files.newBufferedWriter(output)) {
       for (int i = 0; i < snapshots; i++) {
-        out.write((i == 0 ? "[" : ",") + SNAPSHOT.formatted("%064x".formatted(i)));
+        out.write(
+            (i == 0 ? "[" : ",")
+                + """
+                {"time":"2027-01-05T10:20:11.153214507Z","tree":"%1$s","paths":["/root.raw"],\
+                "hostname":"alice","username":"root","tags":["ha-kind=vm","ha-name=web",\
+                "ha-source=0b1f6f0e-3c55-4d0c-9a53-6d1c3f8f7a10","ha-data"],"id":"%1$s","short_id":"00000000"}\
+                """
+                    .formatted("%064x".formatted(i)));
       }
       out.write("]\n");
     }

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One cluster to simulate.
@@ -146,9 +147,15 @@ public record Blueprint(
   /** A cache of parsed configurations that the daemons of one simulation share. */
   public static final class Library {
     private final Map<String, ReadResult> read = new HashMap<>();
+    private final UnaryOperator<String> asRead;
+
+    /** {@code asRead} changes each text before the daemons read it. */
+    public Library(UnaryOperator<String> asRead) {
+      this.asRead = asRead;
+    }
 
     public ReadResult read(String yaml) {
-      return read.computeIfAbsent(yaml, Blueprint::read);
+      return read.computeIfAbsent(yaml, text -> Blueprint.read(asRead.apply(text)));
     }
 
     public Optional<Definitions> definitions(String yaml) {

@@ -28,6 +28,8 @@ public enum Weakness {
   PROMISE_HIDES_LEDGER,
   /** After a split, both nodes fence immediately. */
   NO_FENCE_DELAY,
+  /** The default fence delay is too short for real BMCs. */
+  SHORT_FENCE_DELAY,
   /** A member's promise contains an outdated report from just after its start. */
   REPORT_IS_STALE,
   /** A write is called durable before it is. */

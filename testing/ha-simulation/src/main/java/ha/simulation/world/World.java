@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** The whole state of one simulation. Used by one thread. */
 public final class World {
@@ -31,7 +32,7 @@ public final class World {
 
   private final Timeline timeline = new Timeline();
   private final Blueprint blueprint;
-  private final Blueprint.Library library = new Blueprint.Library();
+  private final Blueprint.Library library;
   private final Set<Weakness> weaknesses;
   private final Set<Unsafe> unsafe;
   private final Counters counters = new Counters();
@@ -68,6 +69,11 @@ public final class World {
     this.blueprint = setup.blueprint();
     this.sharedDisk = new SharedDisk(blueprint.nodes());
     this.weaknesses = setup.weaknesses();
+    this.library =
+        new Blueprint.Library(
+            weaknesses.contains(Weakness.SHORT_FENCE_DELAY) && blueprint.hasDefaultFenceDelay()
+                ? yaml -> yaml.replace("cluster:\n", "cluster:\n  fence-delay: 1s\n")
+                : UnaryOperator.identity());
     this.unsafe = setup.unsafe();
     this.trace = new Trace(timeline, setup.traced());
     this.network = new Network(this, dice.split());
