@@ -61,7 +61,7 @@ def cluster_format(lab: Lab) -> int:
 
 
 def execute(run: Run, node: Machine, command: str) -> None:
-    """Runs the command on the host, because the hactl outside the hosts stays at the old version."""
+    """Runs the command on the host, because the hactl outside the hosts has another version during the upgrade."""
     run.say(f"{node.name}# {command}")
     output = node.must(f"export HACTL_ANSWER=90s DEBIAN_FRONTEND=noninteractive; {command}", TIMEOUT)
     for line in output.strip().splitlines():
@@ -141,6 +141,15 @@ def install_packages(run: Run, nodes: list[Machine]) -> str:
     return version
 
 
+def use_new_hactl(lab: Lab) -> None:
+    """The hactl outside the hosts is that of --build, which need not work with the new format."""
+    unpacked = layout.LAB / "upgraded"
+    shutil.rmtree(unpacked, ignore_errors=True)
+    subprocess.run(["dpkg-deb", "--extract", next(NEW_PACKAGES.glob("ha_*.deb")), unpacked], check=True)
+    for node in hosts(lab):
+        node.hactl = unpacked / "usr/share/ha/bin/hactl"
+
+
 def upgrade(run: Run, remaining: list[Machine], storage: stock_faults.Storage = stock_faults.OWN_VOLUME) -> None:
     """Upgrades the hosts that still have the old packages."""
     lab = run.lab
@@ -153,6 +162,7 @@ def upgrade(run: Run, remaining: list[Machine], storage: stock_faults.Storage = 
     execute(run, lab.alice, "hactl config show >now.yaml && hactl check now.yaml")
     await_startup_caches(lab)
     execute(run, lab.alice, "hactl upgrade --yes --timeout 10min")
+    use_new_hactl(lab)
     lab.wait(f"all daemons run {version}", lambda: runs_version(lab, version), PATIENCE, pause=3)
     lab.wait(f"the format is above {old_format}", lambda: cluster_format(lab) > old_format, PATIENCE, pause=3)
     run.say(f"all daemons run {version}, and the format was raised from {old_format} to {cluster_format(lab)}")

@@ -49,12 +49,13 @@ final class LocalCallLimits {
     }
     // The list has megabytes and is the same for everyone, so the waiting callers share one copy.
     CompletableFuture<ApiReply> own = new CompletableFuture<>();
-    CompletableFuture<ApiReply> next = waiting.computeIfAbsent(call.query(), _ -> own);
-    if (next.equals(own)) {
-      own.completeAsync(
-          () -> inSlot(call, () -> waiting.remove(call.query()), handler), Runnable::run);
+    CompletableFuture<ApiReply> shared = waiting.putIfAbsent(call.query(), own);
+    if (shared != null) {
+      return shared.join();
     }
-    return next.join();
+    return own.completeAsync(
+            () -> inSlot(call, () -> waiting.remove(call.query()), handler), Runnable::run)
+        .join();
   }
 
   private ApiReply inSlot(ApiCall call, Runnable afterWait, Supplier<ApiReply> handler) {
