@@ -64,7 +64,7 @@ class UpgradeTest {
   }
 
   private static boolean isRaised(String line) {
-    return line.contains("format " + Build.NEWEST);
+    return line.contains("data format version " + Build.NEWEST);
   }
 
   private static void replace(TestCluster cluster, TestNode node) {
