@@ -3,6 +3,11 @@
 import importlib
 from collections.abc import Callable
 
+# The kit provides this module.
+tools = importlib.import_module("tools")
+
+
+
 
 def qemu_img(usual: Callable[..., object], *words: str) -> None:
     """A simulated image has no partition table, so the temporary copy of its start stays zero."""
@@ -10,5 +15,15 @@ def qemu_img(usual: Callable[..., object], *words: str) -> None:
         usual(*words)
 
 
-# The kit provides this module.
-importlib.import_module("tools").stand_in("qemu-img")(qemu_img)
+def mount(usual: Callable[..., object], *words: str) -> None:
+    """Supports a remount. As in Linux, the mount table shows OCFS2's barrier option among the options of the superblock."""
+    options = ",".join(tools.values(words, "-o")).split(",")
+    if "remount" not in options:
+        usual(*words)
+    if "barrier=1" in options:
+        lines = tools.read(tools.MOUNTS).splitlines()
+        tools.replace(tools.MOUNTS, "".join(line + (",barrier=1\n" if line.split()[4] == words[-1] else "\n") for line in lines))
+
+
+tools.stand_in("qemu-img")(qemu_img)
+tools.stand_in("mount")(mount)
