@@ -94,8 +94,8 @@ class BackupVisibilityTest {
     try {
       TestCluster.await("the repository is locked", () -> isLocked(repository));
       assertThat(hactl(cluster, "vm backup prune --no-wait")).contains("Job 3");
-      browser.awaitText("main", "Job 3: prune backups · running, step 3 of 3");
-      assertThat(hactl(cluster, "jobs")).contains("vm backup prune", "step 3 of 3");
+      browser.awaitText("main", "Job 3: prune backups · running, step 4 of 4");
+      assertThat(hactl(cluster, "jobs")).contains("vm backup prune", "step 4 of 4");
       browser.photograph("console-backups-job");
       browser.click("Cancel job 3");
       browser.click("Cancel the job");

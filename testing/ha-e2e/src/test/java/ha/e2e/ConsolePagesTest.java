@@ -376,7 +376,7 @@ class ConsolePagesTest {
         loggedIn(cluster, "alice")
             .strings(
                 """
-                const { advised, shellLine, maintenance, ...others } = await import("/base/commands.js");
+                const { advised, shellLine, fixesText, maintenance, ...others } = await import("/base/commands.js");
                 const all = Object.values(others).map((make) => make("one", "two"));
                 return [...all, maintenance(true, { node: "one" }), maintenance(false)].map((c) =>
                   [...c.line, ...(c.expires ? ["--until", "1h"] : []), "--reason", "why"].join(" "));

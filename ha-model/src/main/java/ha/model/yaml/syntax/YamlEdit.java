@@ -62,7 +62,7 @@ public record YamlEdit(String text, Yaml root) {
 
   /**
    * Gives a top-level key the value that it has in another text, or removes it if it has none. The
-   * section keeps its layout and comments, unless it needs an anchor of the other text.
+   * section keeps its place, layout and comments, unless it needs an anchor of the other text.
    */
   public YamlEdit withSectionOf(YamlEdit other, String key) throws UnsafeEdit {
     List<String> path = List.of(key);
@@ -73,10 +73,15 @@ public record YamlEdit(String text, Yaml root) {
       return remove(path);
     }
     Object expected = changed(data(root), path, value);
+    List<String> earlier =
+        other.root().entries().stream()
+            .map(Yaml.Entry::key)
+            .takeWhile(name -> !name.equals(key))
+            .toList();
     Optional<YamlEdit> copied =
         new YamlSplicer(other.text())
             .section(key)
-            .flatMap(lines -> of(new YamlSplicer(text).withSection(key, lines)))
+            .flatMap(lines -> of(new YamlSplicer(text).withSection(key, lines, earlier)))
             .filter(edit -> data(edit.root()).equals(expected));
     if (copied.isPresent()) {
       return copied.get();

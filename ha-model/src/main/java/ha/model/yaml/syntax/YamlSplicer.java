@@ -75,14 +75,20 @@ final class YamlSplicer {
     return root.item(key).map(item -> text.substring(item.start(), lineEnd(item.end())));
   }
 
-  /** Replaces or appends a top-level entry. */
-  String withSection(String key, String section) {
+  /** Replaces a top-level entry, or adds it after the last of the earlier keys that exists. */
+  String withSection(String key, String section, List<String> earlierKeys) {
     String lines = String.join(newline, section.lines().toList());
     Optional<Item> old = root.item(key);
     if (old.isPresent()) {
       return spliced(old.get().start(), lineEnd(old.get().end()), lines);
     }
-    int at = endOfNestedComments(lineEnd(root.end()), 0);
+    int end =
+        earlierKeys.reversed().stream()
+            .flatMap(earlier -> root.item(earlier).stream())
+            .findFirst()
+            .map(Item::end)
+            .orElse(root.end());
+    int at = endOfNestedComments(lineEnd(end), 0);
     return spliced(at, at, newline + newline + lines);
   }
 
