@@ -54,7 +54,7 @@ final class ConfigurationPage {
 
   static void checkLosses(Browser browser, TestCluster cluster) {
     long before = cluster.awaitWhole().revision();
-    String original = cluster.hactl("alice", "config", "show").said();
+    String original = cluster.hactl("alice", "config", "show").said().strip() + "\n";
     String backup = "backup: {repository: /nonexistent, schedule: never, keep-daily: 30}\n";
     long base = apply(cluster, original.replace("access: {viewer: user:nobody}\n", backup));
     try {

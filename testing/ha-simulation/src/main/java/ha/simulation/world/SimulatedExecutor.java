@@ -244,8 +244,10 @@ final class SimulatedExecutor {
     }
     if (says && replica) {
       String volume = action.resource().base();
+      boolean primary =
+          action.operation().equals("promote") || outcome.is(OcfExitCode.RUNNING_PROMOTED);
       Optional<String> state =
-          score.map(_ -> world.storage().replicaState(daemon.machine().name(), volume));
+          score.map(_ -> world.storage().replicaState(daemon.machine().name(), volume, primary));
       daemon.later(
           Duration.ZERO, () -> daemon.step(new CoreEvent.AttributeSet("drbd-" + volume, state)));
     }

@@ -103,13 +103,10 @@ public final class SimulatedStorage {
   }
 
   /** The attribute that the DRBD agent would set. */
-  String replicaState(NodeName node, String volume) {
+  String replicaState(NodeName node, String volume, boolean primary) {
     String disk = diskless.contains(node) ? "Diskless" : "UpToDate";
-    return "resource="
-        + volume
-        + " role=Unknown disk="
-        + disk
-        + " peer=peer,Connected,Unknown,UpToDate";
+    return "resource=%s role=%s disk=%s peer=peer,Connected,Unknown,UpToDate"
+        .formatted(volume, primary ? "Primary" : "Secondary", disk);
   }
 
   Duration begin(SimulatedDaemon daemon, Job job) {
