@@ -16,13 +16,14 @@ def qemu_img(usual: Callable[..., object], *words: str) -> None:
 
 
 def mount(usual: Callable[..., object], *words: str) -> None:
-    """Supports a remount. As in Linux, the mount table shows OCFS2's barrier option among the options of the superblock."""
+        """Supports a remount. As in Linux, the mount table shows OCFS2's barrier option."""
     options = ",".join(tools.values(words, "-o")).split(",")
     if "remount" not in options:
         usual(*words)
     if "barrier=1" in options:
         lines = tools.read(tools.MOUNTS).splitlines()
-        tools.replace(tools.MOUNTS, "".join(line + (",barrier=1\n" if line.split()[4] == words[-1] else "\n") for line in lines))
+                table = [line + ",barrier=1" if line.split()[4] == words[-1] else line for line in lines]
+        tools.replace(tools.MOUNTS, "\n".join(table) + "\n")
 
 
 tools.stand_in("qemu-img")(qemu_img)
