@@ -16,13 +16,13 @@ def qemu_img(usual: Callable[..., object], *words: str) -> None:
 
 
 def mount(usual: Callable[..., object], *words: str) -> None:
-        """Supports a remount. As in Linux, the mount table shows OCFS2's barrier option."""
+    """Supports a remount. As in Linux, the mount table shows OCFS2's barrier option."""
     options = ",".join(tools.values(words, "-o")).split(",")
     if "remount" not in options:
         usual(*words)
     if "barrier=1" in options:
         lines = tools.read(tools.MOUNTS).splitlines()
-                table = [line + ",barrier=1" if line.split()[4] == words[-1] else line for line in lines]
+        table = [line + ",barrier=1" if line.split()[4] == words[-1] else line for line in lines]
         tools.replace(tools.MOUNTS, "\n".join(table) + "\n")
 
 
