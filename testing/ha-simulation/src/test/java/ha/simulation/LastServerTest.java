@@ -191,7 +191,9 @@ final class LastServerTest {
       for (Order order : List.of(confirm, new Order.LeadAloneOrder(List.of(hung), "I think"))) {
         assertThat(pair.order(pair.idle, order).body())
             .contains(
-                "node-not-off", "may have continued alone", "hactl fence now " + hung + " --off");
+                "node-not-off",
+                "may have continued alone",
+                "[\"hactl\",\"fence\",\"now\",\"" + hung + "\",\"--off\"");
       }
       assertThat(pair.order(pair.idle, fence).succeeded()).isTrue();
       pair.pass(40);

@@ -15,6 +15,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.OperatorOverride;
@@ -425,7 +426,16 @@ public final class Operators {
   }
 
   private void submit(Machine at, String next, String change) {
-    ApplyRequest request = new ApplyRequest("ha.yaml", next, false, Optional.empty(), "simulated");
+    // The operator accepts the removal of a VM that is a plain resource, so that it takes effect.
+    List<ResourceId> removable =
+        revisions.stream()
+            .flatMap(text -> world.library().definitions(text).stream())
+            .flatMap(d -> d.vmResources().map(Primitive::id).filter(vm -> !d.vms().containsKey(vm)))
+            .distinct()
+            .toList();
+    ApplyRequest request =
+        new ApplyRequest(
+            "ha.yaml", next, false, Optional.empty(), "simulated", removable, List.of());
     call(
         at,
         Endpoints.APPLY,

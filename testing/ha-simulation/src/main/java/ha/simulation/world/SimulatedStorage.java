@@ -105,8 +105,9 @@ public final class SimulatedStorage {
   /** The attribute that the DRBD agent would set. */
   String replicaState(NodeName node, String volume, boolean primary) {
     String disk = diskless.contains(node) ? "Diskless" : "UpToDate";
-    return "resource=%s role=%s disk=%s peer=peer,Connected,Unknown,UpToDate"
-        .formatted(volume, primary ? "Primary" : "Secondary", disk);
+    return "resource=%s role=%s disk=%s peer=peer,Connected,%s,UpToDate"
+        .formatted(
+            volume, primary ? "Primary" : "Secondary", disk, primary ? "Secondary" : "Primary");
   }
 
   Duration begin(SimulatedDaemon daemon, Job job) {
