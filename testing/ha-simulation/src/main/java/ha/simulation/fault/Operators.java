@@ -426,11 +426,12 @@ public final class Operators {
   }
 
   private void submit(Machine at, String next, String change) {
-    // The operator accepts the removal of a VM that is a plain resource, so that it takes effect.
+    // A rollback takes effect only if the operator names the VMs that it removes.
     List<ResourceId> removable =
         revisions.stream()
+            .filter(_ -> !vms.isInCharge())
             .flatMap(text -> world.library().definitions(text).stream())
-            .flatMap(d -> d.vmResources().map(Primitive::id).filter(vm -> !d.vms().containsKey(vm)))
+            .flatMap(definitions -> definitions.vmResources().map(Primitive::id))
             .distinct()
             .toList();
     ApplyRequest request =
