@@ -180,7 +180,7 @@ class RequestCommandsTest extends CommandTest {
             carolsSide.nodes(),
             carolsSide.resources(),
             List.of(),
-            carolsSide.problems()));
+            List.of(carolsSide.problems().getLast())));
 
     Run run =
         run()
