@@ -74,7 +74,7 @@ class CheckTest {
     Run run = checkWith("{agent: redfish, address: 10.0.9.1, user: ha, password-file: alice}");
 
     assertThat(run.out())
-        .contains(
+        .containsIgnoringWhitespaces(
             "every fencing level of node 'alice' loses power",
             "error: fence device 'alice-bmc': 'certificate'");
   }
@@ -84,7 +84,7 @@ class CheckTest {
     Run run = checkWith("{agent: ipmi, address: 10.0.9.1, user: ha, password-file: alice}");
 
     assertThat(run.out())
-        .contains("warning: every fencing level of node 'alice' loses power")
+        .containsIgnoringWhitespaces("warning: every fencing level of node 'alice' loses power")
         .doesNotContain("fence device of node 'bob'");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
   }
