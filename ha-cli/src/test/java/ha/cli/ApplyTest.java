@@ -256,7 +256,7 @@ class ApplyTest extends CommandTest {
             Optional.empty(),
             Optional.empty(),
             new TreeMap<>(),
-            List.of(Fix.advice("mend the cause, then: hactl cleanup mail")),
+            List.of(Fix.advice("fix the cause, then run: hactl cleanup mail")),
             Optional.empty(),
             Optional.empty());
     ClusterStatus after =
@@ -280,7 +280,7 @@ class ApplyTest extends CommandTest {
             Problems
               ▲ mail does not run: it failed on alice, bob: No space left on device
                 next   it is tried there again
-                do     mend the cause, then: hactl cleanup mail
+                do     fix the cause, then run: hactl cleanup mail
             """);
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
 
@@ -289,7 +289,7 @@ class ApplyTest extends CommandTest {
         .endsWith(
             """
                 next   it is tried there again
-                do     mend the cause, then: hactl cleanup mail
+                do     fix the cause, then run: hactl cleanup mail
             """)
         .containsOnlyOnce("No space left on device");
     itsOwnDefinitionIsNotExcused();

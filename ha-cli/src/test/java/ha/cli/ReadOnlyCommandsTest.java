@@ -243,7 +243,12 @@ class ReadOnlyCommandsTest extends CommandTest {
         .fail(
             Endpoints.STATUS,
             new ApiError(
-                ApiError.Kind.NO_QUORUM, "nobody leads", "", "", Optional.empty(), List.of()));
+                ApiError.Kind.NO_QUORUM,
+                "there is no leader",
+                "",
+                "",
+                Optional.empty(),
+                List.of()));
     assertThat(run().hactl("metrics").out())
         .contains("\nha_cluster_scrape_success{collector=\"pacemaker\"} 0\n");
   }

@@ -53,7 +53,7 @@ class ReportTest extends CommandTest {
             Endpoints.SITUATION,
             new ApiError(
                 Kind.NO_QUORUM,
-                "nobody leads",
+                "there is no leader",
                 "",
                 "",
                 Optional.empty(),
@@ -63,14 +63,14 @@ class ReportTest extends CommandTest {
     Run run = run().hactl("report", "--output", file.toString());
 
     assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.OK);
-    assertThat(run.out()).contains("r.tar.gz", "situation.json: nobody leads");
+    assertThat(run.out()).contains("r.tar.gz", "situation.json: there is no leader");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
     assertThat(tar("tar", "tzf", file.toString()))
         .contains("/README.txt", "/status.json", "/nodes/alice/log.txt")
         .doesNotContain("situation.json");
     String all = tar("tar", "xzOf", file.toString());
-    assertThat(all).contains("login with <masked>", "nobody leads").doesNotContain(SECRET);
+    assertThat(all).contains("login with <masked>", "there is no leader").doesNotContain(SECRET);
 
     Run again = run().hactl("report", "--output", file.toString());
     assertThat(again.code()).isEqualTo(ExitCode.USAGE);

@@ -149,7 +149,7 @@ final class Samples {
             Optional.of(BOB),
             why,
             Optional.of(since),
-            "goes on by itself when they appear",
+            "continues automatically when they appear",
             Optional.empty(),
             wayOut);
     QuorumStatus quorum =

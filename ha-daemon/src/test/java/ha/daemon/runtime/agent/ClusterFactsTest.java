@@ -62,7 +62,7 @@ final class ClusterFactsTest {
     if (!answers) {
       ApiError error =
           new ApiError(
-              ApiError.Kind.NO_QUORUM, "nobody leads", "", "", Optional.empty(), List.of());
+              ApiError.Kind.NO_QUORUM, "there is no leader", "", "", Optional.empty(), List.of());
       return CompletableFuture.completedFuture(ApiReply.failed(error));
     }
     if (call.path().equals(Endpoints.FENCE_PEER.path())) {
@@ -197,7 +197,7 @@ final class ClusterFactsTest {
     assertThat(facts.declareBehind("r0", BOB, first.epoch(), Duration.ZERO).inForce()).isTrue();
     answers = false;
     assertThat(facts.declareBehind("r0", BOB, first.epoch(), Duration.ZERO))
-        .isEqualTo(new Declaration(Optional.empty(), false, "nobody leads"));
+        .isEqualTo(new Declaration(Optional.empty(), false, "there is no leader"));
   }
 
   /** A witness runs no resources, so agents need not wait until it is off. */

@@ -82,7 +82,12 @@ final class MetricServerTest {
             ? FACTS
             : ApiReply.failed(
                 new ApiError(
-                    ApiError.Kind.NO_QUORUM, "nobody leads", "", "", Optional.empty(), List.of())));
+                    ApiError.Kind.NO_QUORUM,
+                    "there is no leader",
+                    "",
+                    "",
+                    Optional.empty(),
+                    List.of())));
   }
 
   private CompletableFuture<HttpResponse<String>> ask(HttpClient client, String method) {
