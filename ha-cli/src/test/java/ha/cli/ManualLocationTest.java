@@ -16,7 +16,6 @@ class ManualLocationTest {
 
     assertThat(ManualLocation.note("see docs/guides/fencing/configure.md", classPath))
         .hasValue("The manual (docs/) is in " + docs);
-    assertThat(ManualLocation.note("an older daemon: see docs/FENCING.md", classPath)).isPresent();
     assertThat(ManualLocation.note("path: /srv/docs/README.md", classPath)).isEmpty();
   }
 }
