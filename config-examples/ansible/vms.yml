@@ -17,7 +17,7 @@
       ansible.builtin.copy:
         src: "{{ item }}"
         dest: /var/lib/libvirt/images/
-        mode: "0644"
+        mode: "0600"
       loop: "{{ image_files }}"
 
     - name: Apply the configuration

@@ -96,9 +96,10 @@ public record GuestFiles(
       }
       List<Path> targets = freeNames(found, directory);
       for (int i = 0; i < found.size(); i++) {
-        // guestfish does not copy the mode of a single file, which may be secret.
-        if (Files.isRegularFile(found.get(i), LinkOption.NOFOLLOW_LINKS)) {
-          Files.setPosixFilePermissions(found.get(i), PosixFilePermissions.fromString("rw-------"));
+        // In the guest, a parent directory may have protected it.
+        if (!Files.isSymbolicLink(found.get(i))) {
+          String mode = Files.isDirectory(found.get(i)) ? "rwx------" : "rw-------";
+          Files.setPosixFilePermissions(found.get(i), PosixFilePermissions.fromString(mode));
         }
         Files.move(found.get(i), targets.get(i));
       }

@@ -98,6 +98,7 @@ final class GuestFilesTest {
 
     assertThat(out.resolve("etc/motd")).hasContent("new");
     assertThat(Files.getAttribute(out.resolve("motd"), "unix:mode")).isEqualTo(0100600);
+    assertThat(Files.getAttribute(out.resolve("etc"), "unix:mode")).isEqualTo(040700);
     assertThat(Files.getAttribute(out.resolve("etc/su"), "unix:mode")).isEqualTo(0100755);
     assertThat(Files.getAttribute(directory.resolve("outside"), "unix:mode")).isEqualTo(0104755);
     assertThat(out.resolve("etc/link")).isSymbolicLink();
