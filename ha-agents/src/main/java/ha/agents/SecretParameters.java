@@ -1,6 +1,7 @@
 package ha.agents;
 
 import ha.model.secret.SecretMasking;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -18,7 +19,7 @@ public final class SecretParameters {
     SecretMasking masking = new SecretMasking();
     parameters.forEach((name, value) -> {
       masking.learn(name, value);
-      learn(masking, value);
+      learn(masking, name, value);
     });
     return masking.maskedMessage(text);
   }
@@ -37,13 +38,20 @@ public final class SecretParameters {
     };
   }
 
-  /** Learns the secrets in a value that may be a command line or a list of variables. */
-  public static void learn(SecretMasking masking, String value) {
+  /** Learns the secrets in a parameter that may be a command line or a list of variables. */
+  public static void learn(SecretMasking masking, String name, String value) {
     masking.learn(value);
     try {
-      masking.learnArguments(Words.of(value));
+      List<String> words = Words.of(value);
+      masking.learnArguments(words);
+      if (name.equals("environment")) {
+        words.forEach(masking::learnVariable);
+      }
     } catch (IllegalArgumentException e) {
       // A value with an unclosed quote is never split into arguments.
+      if (name.equals("environment")) {
+        masking.addIfLong(value);
+      }
     }
   }
 }

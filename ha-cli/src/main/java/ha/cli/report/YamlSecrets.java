@@ -18,10 +18,13 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Finds the secrets in a YAML text: values of keys with secret names, in any YAML style, and alert
- * URLs, because the webhook URL of a chat system is a credential.
+ * Finds the secrets in a YAML text: values of keys with secret names, in any YAML style, all
+ * variables and headers, and alert URLs, because the webhook URL of a chat system is a credential.
  */
 final class YamlSecrets {
+  /** The headers of a webhook, and the environment of an alert agent. */
+  private static final List<String> ALERT_MAPS = List.of("headers", "with");
+
   private final String text;
   private final Deque<Level> levels = new ArrayDeque<>();
   private final SecretMasking masking;
@@ -32,6 +35,7 @@ final class YamlSecrets {
     final boolean mapping;
     final boolean secret;
     boolean atKey;
+    String key = "";
     boolean nextIsSecret;
 
     Level(boolean mapping, boolean secret) {
@@ -72,11 +76,30 @@ final class YamlSecrets {
         if (valueIsSecret() || (inAlerts && scalar.getValue().contains("://"))) {
           add(scalar);
         }
-        SecretParameters.learn(masking, scalar.getValue());
+        List<String> path = path();
+        if (inAlerts && path.size() == 4 && ALERT_MAPS.contains(path.get(2))) {
+          learnEntry(path.getLast(), scalar);
+        }
+        SecretParameters.learn(masking, path.isEmpty() ? "" : path.getLast(), scalar.getValue());
         passed(scalar.getValue());
       }
       default -> {} // Other events are ignored.
     }
+  }
+
+  /** The keys that lead to the current value. Empty at a key. */
+  private List<String> path() {
+    return levels.isEmpty() || levels.getFirst().atKey
+        ? List.of()
+        : levels.reversed().stream()
+            .filter(level -> level.mapping)
+            .map(level -> level.key)
+            .toList();
+  }
+
+  private void learnEntry(String key, ScalarEvent scalar) {
+    masking.learnEntry(key, scalar.getValue());
+    addLines(scalar);
   }
 
   private boolean valueIsSecret() {
@@ -93,6 +116,9 @@ final class YamlSecrets {
     if (levels.size() == 1 && level.atKey) {
       inAlerts = value.equals("alerts");
     }
+    if (level.atKey) {
+      level.key = value;
+    }
     boolean names = level.mapping ? level.atKey : value.startsWith("-");
     level.nextIsSecret = names && SecretNames.isSecret(value);
     level.atKey = level.mapping && !level.atKey;
@@ -100,6 +126,10 @@ final class YamlSecrets {
 
   private void add(ScalarEvent scalar) {
     masking.addIfLong(scalar.getValue());
+    addLines(scalar);
+  }
+
+  private void addLines(ScalarEvent scalar) {
     int from = scalar.getStartMark().map(this::offset).orElse(0);
     int to = scalar.getEndMark().map(this::offset).orElse(0);
     List<String> written = text.substring(from, to).lines().map(String::strip).toList();

@@ -82,7 +82,7 @@ final class SavedSituation {
     if (SecretNames.isSecret(name)) {
       masking.addIfLong(value);
     } else {
-      SecretParameters.learn(masking, value);
+      SecretParameters.learn(masking, name, value);
     }
     return value;
   }

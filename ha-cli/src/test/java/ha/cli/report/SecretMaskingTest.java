@@ -63,12 +63,32 @@ class SecretMaskingTest {
         "env: {credentials: {user: CANARY}}",
         "environment: \"PGPASSWORD=CANARY\"",
         "environment: \"'DB_PASSWORD=correct CANARY staple' A=b\"",
+        "environment: PAYMENT_KEY=CANARY",
+        "environment: A=1 PIN=CANARY B=TWO",
+        "environment: \"'DSN=correct CANARY staple' A=b\"",
+        "environment: >\n  A=CANARY\n  B=TWO",
+        "start: /usr/bin/env A=1 LICENSE=CANARY /opt/x",
+        "run_opts: --rm -e LICENSE=CANARY --env=PIN=TWO",
+        "alerts: {team: {headers: {X-Auth: CANARY}}}",
+        "alerts:\n  team:\n    headers:\n      'X-Id': correct CANARY\n        staple",
+        "alerts: {snmp: {agent: /x, with: {engine: CANARY}}}",
         "url: postgres://app:CANARY@db/shop",
         "log line: login with dbpass=CANARY, refused"
       })
   void nothingOfASecretIsLeft(String text) {
     YamlSecrets.learn(masking, text);
     assertThat(masking.masked(text)).doesNotContain("CANARY", "TWO", "staple");
+  }
+
+  @Test
+  void aCommonValueIsMaskedOnlyNextToItsName() {
+    YamlSecrets.learn(
+        masking, "a: {environment: DEBUG=true KEY=k-4711}\nalerts: {b: {headers: {X-N: 12345}}}");
+    assertThat(
+            masking.masked(
+                "DEBUG=true {\"X-N\" : \"12345\", \"on\" : true, \"n\" : 12345} used k-4711"))
+        .isEqualTo(
+            "DEBUG=<masked> {\"X-N\" : \"<masked>\", \"on\" : true, \"n\" : 12345} used <masked>");
   }
 
   @Test

@@ -44,7 +44,15 @@ public final class SecretMasking {
           "(?<key>(?<![\\w.-])-{1,2}[A-Za-z][\\w.-]*(?=[ \\t])|(?<![\\w.-])[\\w.-]+)"
               + "(?<between>\"?'?[ \\t]*[:=][ \\t]*|[ \\t]+)");
 
+  /** A value such as {@code true} or {@code 8080}, which also occurs in unrelated text. */
+  private static final Pattern COMMON = Pattern.compile("\\p{Alpha}{0,7}|\\d{1,7}");
+
+  private static final Set<String> BEFORE_VARIABLE = Set.of("-e", "--env", "env", "/usr/bin/env");
+  private static final String ENV_OPTION = "--env=";
+
   private final Set<String> secrets = new TreeSet<>();
+  private final Set<String> variables = new TreeSet<>();
+  private final Set<String> keys = new TreeSet<>();
 
   /** Learns the secrets in free text, such as a command line or a configuration file. */
   public void learn(String text) {
@@ -59,8 +67,15 @@ public final class SecretMasking {
   /** Learns from {@code NAME=VALUE}, {@code --option=value} and {@code --option value}. */
   public void learnArguments(List<String> arguments) {
     boolean afterSecretOption = false;
+    boolean atVariable = false;
     for (String argument : arguments) {
       int equals = argument.indexOf('=');
+      if (argument.startsWith(ENV_OPTION)) {
+        learnVariable(argument.substring(ENV_OPTION.length()));
+      } else if (atVariable && !argument.startsWith("-")) {
+        learnVariable(argument);
+      }
+      atVariable = BEFORE_VARIABLE.contains(argument) || (atVariable && equals > 0);
       if (afterSecretOption && !argument.startsWith("--")) {
         addIfLong(argument);
       } else if (equals > 0 && SecretNames.isSecret(argument.substring(0, equals))) {
@@ -68,6 +83,27 @@ public final class SecretMasking {
       }
       learn(argument); // It may be a script, as after "sh -c".
       afterSecretOption = equals < 0 && argument.startsWith("-") && SecretNames.isSecret(argument);
+    }
+  }
+
+  /** Learns {@code NAME=VALUE}. Any variable can be a secret, whatever its name. */
+  public void learnVariable(String assignment) {
+    int equals = assignment.indexOf('=');
+    if (equals > 0) {
+      variables.add(assignment.substring(0, equals));
+      addUnlessCommon(assignment.substring(equals + 1));
+    }
+  }
+
+  /** The same for an entry of a map, such as an HTTP header. */
+  public void learnEntry(String key, String value) {
+    keys.add(key);
+    addUnlessCommon(value);
+  }
+
+  private void addUnlessCommon(String value) {
+    if (!COMMON.matcher(value).matches()) {
+      addIfLong(value);
     }
   }
 
@@ -100,12 +136,12 @@ public final class SecretMasking {
 
   /** Masks a document, in which {@code password: x} is a key with its value. */
   public String masked(String text) {
-    return masked(text, SecretMasking::isSecret);
+    return masked(text, this::hasSecretValue);
   }
 
   /** Masks a message, in which {@code password: wrong} is a sentence and stays readable. */
   public String maskedMessage(String text) {
-    return masked(text, entry -> entry.group("between").equals("=") && isSecret(entry));
+    return masked(text, entry -> entry.group("between").equals("=") && hasSecretValue(entry));
   }
 
   private String masked(String text, Predicate<MatchResult> isSecret) {
@@ -203,6 +239,13 @@ public final class SecretMasking {
       end--;
     }
     return end;
+  }
+
+  private boolean hasSecretValue(MatchResult entry) {
+    String between = entry.group("between");
+    return isSecret(entry)
+        || (between.equals("=") && variables.contains(entry.group("key")))
+        || (!between.isBlank() && keys.contains(entry.group("key")));
   }
 
   /** Without a colon or an equals sign only options have values. */
