@@ -105,7 +105,7 @@ def compare(run: Run, mib: int) -> Figures:
     read = f"dd if=$(drbdadm sh-ll-dev {name}-disk/0) bs=1M count={mib} iflag=direct"
     store = f"{RESTIC} backup --stdin --stdin-filename {name}"
     figures["plain backup"] = time_script(run, reader, HASHED.format(read, store))
-    restore = f"vm restore {name} --as {name}-copy --no-start"
+    restore = f"vm restore {name} --as {name}-copy"
     figures["restore"], figures["restore copy"], writer = time_job(run, restore, "FILL_FROM_BACKUP")
     figures["restore peak MiB"] = peak_mib(writer)
     volume = f"{name}-copy-disk"
@@ -195,7 +195,7 @@ def measure_method(run: Run, name: str, node: Machine, option: str) -> Figures:
     backup = json.loads(run.lab.hactl(node, f"vm backup list {name} -o json"))["backups"][-1]
     if bool(backup.get("differential")) == bool(option):
         raise LabError(f"the backup has the wrong method: {backup}")
-    restore = f"vm restore {name} --as {name}-copy --no-start --vg ha"
+    restore = f"vm restore {name} --as {name}-copy --vg ha"
     figures["restore"], figures["restore copy"], writer = time_job(run, restore, "FILL_FROM_BACKUP")
     figures["restore peak MiB"] = peak_mib(writer)
     hactl(run, node, f"vm remove {name}-copy --delete-disks --confirm {name}-copy")

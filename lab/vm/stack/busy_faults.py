@@ -90,7 +90,7 @@ def recover_all(run: Run) -> None:
 def require_restorable(run: Run, vm: str, backup: str, taken: str) -> None:
     """Both replicas of the copy must have each record that the guest had acknowledged before the backup."""
     lab = run.lab
-    hactl(run, lab.alice, f"vm restore {vm} --backup {backup} --as copy --no-start")
+    hactl(run, lab.alice, f"vm restore {vm} --backup {backup} --as copy")
     end = datetime.fromisoformat(taken).timestamp() - time.time() + time.monotonic()
     expected = [record for record in records.told(vm) if record.at < end]
     for node in lab.each():

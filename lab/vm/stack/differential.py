@@ -154,7 +154,7 @@ def write_past_qemu(run: Run, series: Series) -> None:
 
 def restore_with_ha(run: Run, backup: str, expected: list[str]) -> None:
     primary, _ = servers(run)
-    hactl(run, primary, f"vm restore {VM} --backup {backup} --as copy --no-start --vg ha")
+    hactl(run, primary, f"vm restore {VM} --backup {backup} --as copy --vg ha")
     for node in run.lab.each():
         for disk, checksum in enumerate(expected):
             size = f"$(($(cat /sys/block/$(basename {two_disks.device(disk)})/size) * 512))"

@@ -158,7 +158,7 @@ def backups(run: Run) -> None:
     newest: dict[str, Any] = json.loads(lab.hactl(lab.alice, f"vm backup list {VM} -o json"))["backups"][-1]
     if not newest.get("differential"):
         raise LabError(f"the second backup is not differential: {newest}")
-    hactl(run, lab.alice, f"vm restore {VM} --as copy --vg ha --no-start")
+    hactl(run, lab.alice, f"vm restore {VM} --as copy --vg ha")
     saved = [read_records(lab.bob, f"$(drbdadm sh-ll-dev copy-disk/{disk})") for disk in two_disks.DISKS]
     require_one_instant(saved, before)
     hactl(run, lab.alice, "vm remove copy --delete-disks --confirm copy")
@@ -271,7 +271,7 @@ def recovery(run: Run) -> None:
     hactl(run, lab.alice, "volume remove images --confirm images")
     hactl(run, lab.alice, f"volume create images --size 4G --shared ocfs2 --mount {DIRECTORY}")
     hactl(run, lab.alice, "vm backup setup --max-rate 200M")
-    hactl(run, lab.alice, f"vm restore {VM}")
+    hactl(run, lab.alice, f"vm restore {VM} --start")
     two_disks.await_writes(run)
     if not set(read_records(lab.bob, disks(run)[0]).values()) - {records.latest(VM).boot}:
         raise LabError(f"{VM} lacks the records of its backup")

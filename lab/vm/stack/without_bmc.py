@@ -109,7 +109,7 @@ def single_restore(run: Run) -> None:
     lab.hactl(lab.alice, "vm backup run", PATIENCE)
     lab.alice.lose_power()
     set_up(lab.bob)
-    run.say(lab.hactl(lab.bob, f"vm restore {VM} --yes", PATIENCE))
+    run.say(lab.hactl(lab.bob, f"vm restore {VM} --start --yes", PATIENCE))
     lab.wait(f"{VM} writes on bob", lambda: writes(VM, "bob"), PATIENCE)
     if min(record.number for record in records.told(VM) if record.node == "bob") <= saved.number:
         raise LabError(f"the restored {VM} lacks records from before its backup")

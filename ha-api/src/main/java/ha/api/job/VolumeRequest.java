@@ -326,7 +326,7 @@ public sealed interface VolumeRequest {
    *
    * @param settings replace the VM's saved settings, by paths such as {@code memory}
    * @param mount absent: the volume's saved directory
-   * @param start absent: the VM starts unless the cluster still has the original
+   * @param start absent: the VM is added as stopped
    */
   record RestoreAsNew(
       ResourceId name,

@@ -149,7 +149,9 @@ final class RestorePlansTest {
         .map(VmDevice::source)
         .containsExactly(volume.seed().orElseThrow().path());
     assertThat(volume.disks()).map(ManagedVolume::bytes).containsExactly(4L << 30, 1L << 30);
-    assertThat(blank.leader.context().isStopRequested(WEB)).isFalse();
+    assertThat(blank.leader.context().isStopRequested(WEB))
+        .as("its original may run elsewhere")
+        .isTrue();
     assertOwnsItsVolume(blank, WEB);
   }
 
@@ -196,7 +198,7 @@ final class RestorePlansTest {
 
     assertThatThrownBy(() -> current.submit(started)).hasMessageContaining("IP address of web");
     assertThat(current.submit(asNew("copy", backup)).warnings())
-        .contains("copy has the IP address of web. It is added as stopped.");
+        .contains("copy has the IP address of web.");
     current.finish();
     assertThat(current.leader.context().isStopRequested(COPY)).isTrue();
     JobAnswer moved = current.submit(asNew("moved", backup, "cloud-init.address", "10.0.0.51/24"));

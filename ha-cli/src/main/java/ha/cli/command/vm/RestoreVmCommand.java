@@ -106,11 +106,8 @@ final class RestoreVmCommand implements Callable<Integer> {
       description = "Mount point of a restored volume (default: the saved one).")
   private @Nullable String mount;
 
-  @Option(names = "--start", description = "Start the VM even if its original still exists.")
+  @Option(names = "--start", description = "Start the restored VM (default: add it as stopped).")
   private boolean start;
-
-  @Option(names = "--no-start", description = "Add the VM as stopped.")
-  private boolean noStart;
 
   RestoreVmCommand(Context context) {
     this.context = context;
@@ -160,7 +157,7 @@ final class RestoreVmCommand implements Callable<Integer> {
             SetVmCommand.parse(settings),
             Optional.ofNullable(bridge),
             Optional.ofNullable(mount),
-            Optional.of(start).filter(_ -> start || noStart)));
+            Optional.of(start).filter(_ -> start || manifest.vm().isPresent())));
   }
 
   private List<String> warnings(BackupChoice choice, StoredBackup backup) {
@@ -191,20 +188,17 @@ final class RestoreVmCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
-    if (start && noStart) {
-      throw StorageOptions.usage("--start and --no-start contradict each other", "omit one");
-    }
     if (!inPlace && (confirm != null || keepSettings)) {
       throw StorageOptions.usage(
           "--confirm and --keep-settings need --in-place", "add --in-place, or omit them");
     }
-    boolean creates = bridge != null || mount != null || start || noStart || !settings.isEmpty();
+    boolean creates = bridge != null || mount != null || start || !settings.isEmpty();
     if (inPlace
         && (creates || !fileSystem.addedTo(storage.target(pair)).equals(StorageTarget.DEFAULT))) {
       throw StorageOptions.usage(
           "--in-place uses the existing VM or volume, so the options for a new one do not apply",
-          "omit --disk, --vg, --file-system, --nodes, --link, --bridge, --set, --mount, --start and"
-              + " --no-start");
+          "omit --disk, --vg, --file-system, --nodes, --link, --bridge, --set, --mount and"
+              + " --start");
     }
   }
 
