@@ -71,7 +71,7 @@ public record SnapshotReserve(Preflight preflight, JobPlan plan) {
               Fix.run("vgextend", group, "/dev/DISK").after("add a disk on " + host.node()));
         } else if (free < forSnapshots && !isSnapshot()) {
           warnings.add(
-              "The %s, but snapshots and backups need %s."
+              "The %s, but the snapshot of a backup needs %s."
                   .formatted(remainder, Sizes.rounded(forSnapshots)));
         }
       }
@@ -92,8 +92,7 @@ public record SnapshotReserve(Preflight preflight, JobPlan plan) {
                 .map(group -> group.logicalVolumes().getOrDefault(place.logicalVolume(), 0L))
                 .orElse(0L);
         if (isSnapshot() && plan.snapshot().orElseThrow().nodes().contains(host.node())) {
-          taken.merge(
-              place.volumeGroup(), SnapshotSpec.reserveBytes(disk.backingBytes()), Long::sum);
+          taken.merge(place.volumeGroup(), SnapshotSpec.maxBytes(disk.backingBytes()), Long::sum);
         } else if (counted.add(place.path())
             && disk.backingBytes() > Math.max(existing, recordedBytes(disk, place))) {
           taken.merge(place.volumeGroup(), disk.backingBytes() - existing, Long::sum);

@@ -58,10 +58,10 @@ final class SnapshotPlansTest {
     ApplyVm create = new ApplyVm(new ResourceId("db"), Optional.empty(), false);
     leader.configure(yaml + "  db: {disks: {root: {size: 400G}}}\n");
     assertThat(cluster.submit(create, true).warnings())
-        .noneMatch(text -> text.contains("snapshots"));
+        .noneMatch(text -> text.contains("snapshot"));
     leader.configure(yaml + "  db: {disks: {root: {size: 490G}}}\n");
     assertThat(cluster.submit(create, true).warnings())
-        .anyMatch(text -> text.contains("'vg0' on bob will have") && text.contains("need 49"));
+        .anyMatch(text -> text.contains("'vg0' on bob will have") && text.contains("needs 49"));
   }
 
   @Test
@@ -75,7 +75,7 @@ final class SnapshotPlansTest {
             StorageTarget.DEFAULT,
             Optional.empty(),
             Optional.empty());
-    assertThat(cluster.submit(volume, true).warnings()).anyMatch(text -> text.contains("need 6"));
+    assertThat(cluster.submit(volume, true).warnings()).anyMatch(text -> text.contains("needs 6"));
     leader.configure(yaml + backup);
     assertRefused(volume, "the backups need 6");
 
@@ -84,20 +84,22 @@ final class SnapshotPlansTest {
     leader.configure(yaml + backup);
     assertRefused(create, "the backups need 49");
     leader.configure(yaml + backup.replace("}", ", exclude: [db]}"));
-    assertThat(cluster.submit(create, true).warnings()).anyMatch(text -> text.contains("need 49"));
+    assertThat(cluster.submit(create, true).warnings()).anyMatch(text -> text.contains("needs 49"));
   }
 
-  /** A snapshot of web needs 6 GiB, and so does its backup. */
+  /** A named snapshot of web needs 60 GiB, and that of its backup 6 GiB. */
   @Test
   void aNamedSnapshotLeavesTheSpaceOfTheBackups() throws Refusal {
     CreateSnapshot snapshot = new CreateSnapshot(VmCluster.WEB, "new");
-    cluster.freeBytes = 10 * GIB;
+    cluster.freeBytes = 59 * GIB;
+    assertRefused(snapshot, "a snapshot of 'web-disk' needs 60 GiB");
+    cluster.freeBytes = 64 * GIB;
     assertThat(cluster.submit(snapshot, true).job()).isPresent();
 
     leader.configure(leader.yaml() + "backup: {repository: /mnt/nas}\n");
 
     assertRefused(snapshot, "the backups need 6");
-    cluster.freeBytes = 13 * GIB;
+    cluster.freeBytes = 67 * GIB;
     assertThat(cluster.submit(snapshot, true).job()).isPresent();
   }
 

@@ -23,6 +23,7 @@ public record SnapshotSpec(
   /** Separates the name of the origin from the ID in the name of a snapshot's logical volume. */
   public static final String INFIX = "_hasnap_";
 
+  private static final String TEMPORARY = "tmp";
   private static final long MIN_RESERVE = 1L << 30;
 
   public SnapshotSpec {
@@ -50,7 +51,24 @@ public record SnapshotSpec(
     return new SnapshotSpec(id, name, volume, holders, vm);
   }
 
-  /** The space that a new snapshot of a logical volume gets, and by which it is extended. */
+  /** The ID shows whether a snapshot is temporary, even to a node that does not know its job. */
+  public static String newId(Optional<String> name, String digest) {
+    return ((name.isPresent() ? "" : TEMPORARY) + digest).substring(0, 12);
+  }
+
+  public static boolean isTemporary(String id) {
+    return id.startsWith(TEMPORARY);
+  }
+
+  /**
+   * The size of a new snapshot of a logical volume. Both copies of a named one get the same writes,
+   * so they would overflow together. An overflow of a temporary one only fails its job.
+   */
+  public static long initialBytes(boolean named, long originBytes) {
+    return named ? maxBytes(originBytes) : reserveBytes(originBytes);
+  }
+
+  /** The space that a temporary snapshot gets, and by which a snapshot is extended. */
   public static long reserveBytes(long originBytes) {
     return Math.min(maxBytes(originBytes), Math.max(MIN_RESERVE, originBytes / 10));
   }

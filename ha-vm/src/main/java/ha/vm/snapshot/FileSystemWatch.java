@@ -23,6 +23,7 @@ import ha.storage.host.WaitClock;
 import ha.storage.job.ManagedVolumeProblems.FileSystemLow;
 import ha.vm.host.GuestDiskFiles;
 import ha.vm.snapshot.SnapshotProblems.DiskFileReplaced;
+import ha.vm.snapshot.SnapshotProblems.SnapshotUnknown;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,17 +157,23 @@ public record FileSystemWatch(
   public void checkSnapshots(VolumeFiles place, Supplier<Optional<ClusterRecord>> state)
       throws IOException, InterruptedException {
     MountedFiles files = new MountedFiles(new StorageTools(host), place);
+    List<String> unknown = new ArrayList<>();
     for (ManagedVolume volume : state.get().map(ClusterRecord::volumes).orElse(List.of())) {
       if (!volume.hasFiles() || !volume.provider().equals(place.mount()) || !files.isMounted()) {
         continue;
       }
       // A job can take a snapshot at any time, so the state is read again after the directory.
       SortedMap<String, String> found = files.snapshots(volume);
-      Optional<Set<String>> wanted = state.get().map(FileSystemWatch::wanted);
+      Optional<ClusterRecord> record = state.get();
       for (Map.Entry<String, String> file : found.entrySet()) {
-        if (wanted.filter(ids -> !ids.contains(file.getValue())).isPresent()) {
+        if (record.isEmpty() || wanted(record.get()).contains(file.getValue())) {
+          continue;
+        }
+        if (UnwantedSnapshots.mayDelete(record.get(), file.getValue())) {
           LOG.info("deleting the forgotten snapshot {}", file.getKey());
           files.delete(List.of(file.getKey()));
+        } else {
+          unknown.add(file.getKey());
         }
       }
       for (VolumeSnapshot snapshot : volume.snapshots()) {
@@ -175,6 +182,7 @@ public record FileSystemWatch(
         }
       }
     }
+    SnapshotUnknown.report(attributes, Optional.of(place.mount()), unknown);
   }
 
   private static Set<String> wanted(ClusterRecord record) {

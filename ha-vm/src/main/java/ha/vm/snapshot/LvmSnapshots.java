@@ -96,7 +96,7 @@ record LvmSnapshots(StorageTools tools) {
         LvmDriver.createSnapshot(
             Lvm.name(origin),
             spec.of(origin).logicalVolume(),
-            SnapshotSpec.reserveBytes(disk.backingBytes()),
+            SnapshotSpec.initialBytes(spec.name().isPresent(), disk.backingBytes()),
             DiskOverwrite.CHUNK_BYTES,
             List.of(ID_TAG + spec.id(), VOLUME_TAG + volume.id())));
   }

@@ -13,6 +13,7 @@ import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
 import ha.vm.snapshot.LvmSnapshots.ListedVolume;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ public final class SnapshotKeeper {
   private final MonoClock clock;
   private final LvmSnapshots lvm;
   private final Map<String, String> warnings = new ConcurrentHashMap<>();
+  private volatile List<String> unknown = List.of();
 
   public SnapshotKeeper(StorageHost host, NodeName self, MonoClock clock) {
     this.host = host;
@@ -130,15 +132,23 @@ public final class SnapshotKeeper {
     List<ListedVolume> all = lvm.list();
     Optional<ClusterRecord> after = state.get();
 
+    List<String> kept = new ArrayList<>();
     for (ListedVolume listed : all) {
-      if (after.filter(record -> isForgotten(listed, record)).isPresent()) {
+      Optional<ClusterRecord> unwantedIn = after.filter(record -> isUnwanted(listed, record));
+      if (unwantedIn.filter(record -> mayDelete(listed, record)).isPresent()) {
         LOG.info("deleting the forgotten snapshot {}", listed.row().name());
         attempt("delete the snapshot " + listed.row().name(), () -> lvm.delete(listed));
       } else if (listed.snapshotId().isPresent() && !listed.isInvalid()) {
+        if (unwantedIn.isPresent()) {
+          kept.add("/dev/" + listed.row().name());
+        }
         long free = withheld.applyAsLong(listed.snapshotId().get(), listed.row().group());
         attempt(
             "extend the snapshot " + listed.row().name(), () -> lvm.extendIfNeeded(listed, free));
       }
+    }
+    if (after.isPresent()) {
+      unknown = List.copyOf(kept);
     }
     for (ManagedVolume volume : before.map(ClusterRecord::volumes).orElse(List.of())) {
       volume.snapshots().stream()
@@ -149,8 +159,18 @@ public final class SnapshotKeeper {
     return all.stream().anyMatch(listed -> listed.snapshotId().isPresent());
   }
 
+  /** The devices of the snapshots that the cluster state did not know at the latest check. */
+  List<String> unknown() {
+    return unknown;
+  }
+
+  private static boolean mayDelete(ListedVolume listed, ClusterRecord record) {
+    return listed.isInvalid()
+        || listed.snapshotId().stream().allMatch(id -> UnwantedSnapshots.mayDelete(record, id));
+  }
+
   /** The snapshots of an unknown volume may belong to an earlier cluster. */
-  private boolean isForgotten(ListedVolume listed, ClusterRecord record) {
+  private boolean isUnwanted(ListedVolume listed, ClusterRecord record) {
     return record.volumes().stream().anyMatch(listed::isSnapshotOf)
         && listed.deletableId().filter(id -> !wanted(record, self).contains(id)).isPresent();
   }

@@ -1,5 +1,6 @@
 package ha.vm.snapshot;
 
+import ha.agents.AttributeSink;
 import ha.api.StatusProblem;
 import ha.host.domain.ReplacedFiles;
 import ha.model.NodeName;
@@ -53,6 +54,16 @@ public interface SnapshotProblems {
               problems.add(
                   problem(Severity.ERROR, vm.name(), new DiskFileReplaced(vm.name(), path))));
     }
+    record
+        .attributes()
+        .forEach((node, values) ->
+            values.forEach((name, paths) -> {
+              if (name.startsWith(SnapshotUnknown.PREFIX)) {
+                problems.add(
+                    StatusProblem.of(
+                        Severity.WARNING, node, new SnapshotUnknown(node, paths.lines().toList())));
+              }
+            }));
     return problems;
   }
 
@@ -114,13 +125,42 @@ public interface SnapshotProblems {
     }
   }
 
+  /** {@code paths} are the logical volumes, or the files on one file system. */
+  record SnapshotUnknown(NodeName node, List<String> paths) implements ProblemKind {
+    private static final String PREFIX = "#snapshot-unknown/";
+
+    public SnapshotUnknown {
+      paths = List.copyOf(paths);
+    }
+
+    /** {@code mount} is empty for LVM. */
+    static void report(AttributeSink attributes, Optional<ResourceId> mount, List<String> paths) {
+      attributes.set(
+          PREFIX + mount.map(ResourceId::value).orElse(""),
+          Optional.of(String.join("\n", paths)).filter(_ -> !paths.isEmpty()));
+    }
+
+    @Override
+    public Message message() {
+      List<String> command = new ArrayList<>(paths);
+      command.addFirst(
+          paths.stream().allMatch(path -> path.startsWith("/dev/")) ? "lvremove" : "rm");
+      return Message.of(
+              node
+                  + " has snapshots that the cluster state does not list: "
+                  + Phrases.few(paths, 5, ", "))
+          .next("the cluster keeps them, but cannot roll back to them")
+          .fixes(Fix.run(command.toArray()).after("to delete them, run on " + node));
+    }
+  }
+
   record SnapshotOld(ResourceId vm, String snapshot) implements ProblemKind {
     @Override
     public Message message() {
       return Message.of(
               "the snapshot '%s' of %s is older than %d days"
                   .formatted(snapshot, vm, VolumeSnapshot.MAX_AGE.toDays()))
-          .next("it slows down the VM's writes, and keeps growing")
+          .next("it slows down the VM's writes")
           .fixes(Fix.hactl("vm", "snapshot", "remove", vm, snapshot))
           .subject(snapshot);
     }

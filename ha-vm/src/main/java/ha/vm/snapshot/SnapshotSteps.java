@@ -47,8 +47,8 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas, List<Nod
       Preflight preflight, ManagedVolume volume, Optional<NodeName> avoided) throws Refusal {
     List<NodeName> current = currentReplicas(preflight, volume);
     NodeName node = current.getFirst();
-    if ((avoided.equals(Optional.of(node)) || shortage(preflight, volume, node).isPresent())
-        && shortage(preflight, volume, current.getLast()).isEmpty()) {
+    if ((avoided.equals(Optional.of(node)) || shortage(preflight, volume, node, false).isPresent())
+        && shortage(preflight, volume, current.getLast(), false).isEmpty()) {
       node = current.getLast();
     }
     return of(preflight, volume, Optional.empty(), List.of(node), current);
@@ -102,7 +102,7 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas, List<Nod
       preflight.host(node);
     }
     for (NodeName node : nodes) {
-      Optional<Refusal> full = shortage(preflight, volume, node);
+      Optional<Refusal> full = shortage(preflight, volume, node, name.isPresent());
       if (full.isPresent()) {
         throw full.get();
       }
@@ -117,7 +117,7 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas, List<Nod
                 "see \"Merge an external snapshot\" in docs/guides/vms/migrate-and-stop.md"));
       }
     }
-    String id = Sha256.hex(volume.id() + " " + context.at()).substring(0, 12);
+    String id = SnapshotSpec.newId(name, Sha256.hex(volume.id() + " " + context.at()));
     return new SnapshotSteps(
         new SnapshotSpec(id, name, volume.name(), nodes.stream().sorted().toList(), vm),
         replicas.stream().sorted().toList(),
@@ -214,7 +214,7 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas, List<Nod
   }
 
   private static Optional<Refusal> shortage(
-      Preflight preflight, ManagedVolume volume, NodeName node) throws Refusal {
+      Preflight preflight, ManagedVolume volume, NodeName node, boolean named) throws Refusal {
     if (volume.hasFiles()) {
       return Optional.empty(); // See FileSpace.
     }
@@ -223,7 +223,8 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas, List<Nod
       String name = disk.on(node).orElseThrow().volumeGroup();
       Optional<VolumeGroup> group = preflight.host(node).volumeGroup(name);
       long extent = group.map(VolumeGroup::extentBytes).orElse(SpaceAllocator.DEFAULT_EXTENT);
-      long bytes = Math.ceilDiv(SnapshotSpec.reserveBytes(disk.backingBytes()), extent) * extent;
+      long bytes =
+          Math.ceilDiv(SnapshotSpec.initialBytes(named, disk.backingBytes()), extent) * extent;
       needed.merge(name, bytes, Long::sum);
     }
     for (Map.Entry<String, Long> group : needed.entrySet()) {
@@ -240,7 +241,9 @@ public record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas, List<Nod
                         Sizes.rounded(free),
                         volume.name(),
                         Sizes.rounded(group.getValue())),
-                Fix.advice("remove a snapshot or an unused volume"),
+                Fix.advice(
+                    "remove a snapshot or an unused volume"
+                        + (named ? ", or make a backup instead" : "")),
                 Fix.run("vgextend", group.getKey(), "/dev/DISK").after("add a disk on " + node)));
       }
     }

@@ -12,6 +12,7 @@ import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.FrozenGuest;
 import ha.model.vm.VmRecord;
+import ha.vm.snapshot.SnapshotProblems.SnapshotUnknown;
 import ha.vm.usage.ReservedSpace;
 import java.io.IOException;
 import java.time.Duration;
@@ -54,10 +55,7 @@ public final class SnapshotWatch {
     this.tasks = tasks;
     this.attributes = attributes;
     guests = new RepeatedCheck("snapshot-guests", () -> checkGuests() || jobActive);
-    snapshots =
-        new RepeatedCheck(
-            "snapshots",
-            () -> keeper.check(this::trusted, lost, this::withheld) || !wanted.isEmpty());
+    snapshots = new RepeatedCheck("snapshots", () -> checkSnapshots(lost));
     tasks.onChange(this::changed);
     tasks.repeatWhile(
         "frozen-guests",
@@ -120,6 +118,16 @@ public final class SnapshotWatch {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private boolean checkSnapshots(Consumer<ReportLostSnapshot> lost)
+      throws IOException, InterruptedException {
+    boolean hadUnknown = !keeper.unknown().isEmpty();
+    boolean any = keeper.check(this::trusted, lost, this::withheld);
+    if (hadUnknown || !keeper.unknown().isEmpty()) {
+      SnapshotUnknown.report(attributes, Optional.empty(), keeper.unknown());
+    }
+    return any || !wanted.isEmpty();
   }
 
   private boolean checkGuests() throws IOException, InterruptedException {

@@ -67,7 +67,7 @@ public record ReservedSpace(
     return Math.max(0, forBackups(node, group) - taken);
   }
 
-  /** The bytes that a snapshot of any VM needs. */
+  /** The bytes that a temporary snapshot of any VM needs. */
   public long forVms(NodeName node, String group) {
     return largest(node, group, volume -> vmOf(volume).isPresent());
   }

@@ -44,6 +44,7 @@ import ha.storage.plan.FileSystems;
 import ha.vm.feature.VmFeature;
 import ha.vm.simulated.SimulatedDomain;
 import ha.vm.snapshot.FileSystemWatch;
+import ha.vm.snapshot.SnapshotProblems;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -350,12 +351,20 @@ final class DiskFilesTest {
     ManagedVolume volume = cluster.volume(WEB);
     VolumeFiles place = volume.files().orElseThrow();
     List<String> wanted = cluster.files.paths();
-    cluster.files.add("/srv/xen/" + VolumeFiles.snapshotPrefix(volume) + "forgotten", MIB);
+    String prefix = "/srv/xen/" + VolumeFiles.snapshotPrefix(volume);
+    cluster.files.add(prefix + "tmp1", MIB);
+    cluster.files.add(prefix + "newer", MIB);
     List<ReportLostSnapshot> lost = new ArrayList<>();
     FileSystemWatch watch =
         new FileSystemWatch(cluster.host(ALICE), ALICE, cluster.attributes(ALICE), lost::add);
 
     watch.checkSnapshots(place, () -> Optional.of(cluster.leader.record));
+    assertThat(SnapshotProblems.of(cluster.leader.record, cluster.leader.now))
+        .singleElement()
+        .matches(problem -> problem.text().endsWith("does not list: " + prefix + "newer"));
+    new StorageTools(cluster.host(BOB)).run("rm", prefix + "newer");
+    watch.checkSnapshots(place, () -> Optional.of(cluster.leader.record));
+    assertThat(SnapshotProblems.of(cluster.leader.record, cluster.leader.now)).isEmpty();
     watch.reportSpace(place);
     assertThat(cluster.files.paths()).isEqualTo(wanted);
     assertThat(lost).isEmpty();

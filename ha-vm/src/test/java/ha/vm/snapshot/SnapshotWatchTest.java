@@ -7,6 +7,7 @@ import ha.host.schedule.CoreSnapshot;
 import ha.host.schedule.VirtualTasks;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Score;
 import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
@@ -27,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class SnapshotWatchTest {
+class SnapshotWatchTest implements AttributeSink {
   private static final NodeName ALICE = new NodeName("alice");
   private static final ManagedVolume VOLUME =
       new ManagedVolume(
@@ -51,21 +52,22 @@ class SnapshotWatchTest {
               "test", "cluster: {name: test, fencing: false}\nnodes: {alice: {links: [10.0.0.1]}}")
           .orElseThrow();
   private static final long BYTES = 4 << 20;
-  private static final List<String> TAGS = List.of("ha.snapshot-of=id", "ha.snapshot=1");
+  private static final List<String> TAGS = List.of("ha.snapshot-of=id", "ha.snapshot=tmp1");
 
   private final SimulatedHost host = new SimulatedHost();
   private final SimulatedLvm.Group group = host.lvm.addGroup("ha", "/dev/sda", 1 << 30);
   private final LogicalVolume origin = host.lvm.addVolume(group, "web", BYTES);
   private final VirtualTasks daemon = new VirtualTasks();
+  private ClusterRecord reported = RECORD;
 
   SnapshotWatchTest() {
     SnapshotKeeper keeper = new SnapshotKeeper(host, ALICE, daemon.tasks::now);
-    var _ = new SnapshotWatch(ALICE, keeper, daemon.tasks, AttributeSink.NONE, _ -> {});
+    var _ = new SnapshotWatch(ALICE, keeper, daemon.tasks, this, _ -> {});
   }
 
   @Test
   void deletesNothingAfterTheLeaseHasExpired() {
-    host.lvm.addSnapshot(origin, "web_hasnap_1", BYTES).tags.addAll(TAGS);
+    host.lvm.addSnapshot(origin, "web_hasnap_tmp1", BYTES).tags.addAll(TAGS);
     daemon.lease = false;
     tick(true);
     assertThat(commands()).contains("lvs").doesNotContain("lvremove");
@@ -73,7 +75,7 @@ class SnapshotWatchTest {
 
   @Test
   void deletesAForgottenSnapshotOnlyWithARecentStateAndThenStartsNoMorePrograms() {
-    host.lvm.addSnapshot(origin, "web_hasnap_1", BYTES).tags.addAll(TAGS);
+    host.lvm.addSnapshot(origin, "web_hasnap_tmp1", BYTES).tags.addAll(TAGS);
     tick(false);
     assertThat(commands()).doesNotContain("lvremove");
     tick(true);
@@ -118,7 +120,7 @@ class SnapshotWatchTest {
   /** lvcreate first makes an ordinary logical volume, and then turns it into a snapshot. */
   @Test
   void deletesWhatAnInterruptedCreationHasLeft() {
-    host.lvm.addVolume(group, "web_hasnap_1", BYTES).tags.addAll(TAGS);
+    host.lvm.addVolume(group, "web_hasnap_tmp1", BYTES).tags.addAll(TAGS);
     tick(true);
     assertThat(commands()).contains("lvremove");
   }
@@ -129,6 +131,31 @@ class SnapshotWatchTest {
     tick(true);
     assertThat(commands()).contains("lvs").doesNotContain("lvremove");
   }
+
+  @Test
+  void reportsANamedSnapshotThatIsNewerThanARestoredState() {
+    host.lvm
+        .addSnapshot(origin, "web_hasnap_2", BYTES)
+        .tags
+        .addAll(List.of("ha.snapshot-of=id", "ha.snapshot=2"));
+    tick(true);
+    assertThat(commands()).contains("lvs").doesNotContain("lvremove");
+    assertThat(SnapshotProblems.of(reported, Instant.EPOCH))
+        .singleElement()
+        .matches(problem -> problem.text().endsWith("does not list: /dev/ha/web_hasnap_2"));
+  }
+
+  @Override
+  public void set(String name, Optional<String> value) {
+    reported =
+        reported.apply(
+            new Position(Term.NONE, 2),
+            new LedgerEntry.AttributeChanged(
+                Instant.EPOCH, ALICE, name, value, LedgerEntry.CLUSTER));
+  }
+
+  @Override
+  public void promotionScore(ResourceId resource, Optional<Score> score) {}
 
   private void tick(boolean mayDelete) {
     daemon.tasks.publish(VirtualTasks.leader(DEFINITIONS, RECORD, mayDelete, false));

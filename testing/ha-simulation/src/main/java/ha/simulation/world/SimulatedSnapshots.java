@@ -14,6 +14,7 @@ import ha.model.volume.VolumeSnapshot.SnapshotConsistency;
 import ha.model.volume.VolumeSnapshot.SnapshotDisk;
 import ha.vm.snapshot.SnapshotKeeper;
 import ha.vm.snapshot.SnapshotWatch;
+import ha.vm.snapshot.UnwantedSnapshots;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -102,7 +103,9 @@ public final class SimulatedSnapshots {
   /** Deletes snapshots that the cluster state no longer lists, as the real daemon does. */
   void keep(NodeName node, CoreSnapshot state) {
     if (!on(node).isEmpty() && SnapshotWatch.mayDelete(state, node)) {
-      on(node).retainAll(SnapshotKeeper.wanted(state.record(), node));
+      Set<String> wanted = SnapshotKeeper.wanted(state.record(), node);
+      on(node)
+          .removeIf(id -> !wanted.contains(id) && UnwantedSnapshots.mayDelete(state.record(), id));
     }
   }
 
