@@ -71,6 +71,7 @@ public record BackupAssessment(BackupCoverage coverage, CronTimes times, Instant
           .test()
           .filter(test -> !test.passed())
           .ifPresent(test -> problems.add(failedTest(status.subject(), test)));
+      status.missing().ifPresent(lost -> problems.add(missing(status.subject(), lost)));
       status
           .untracked()
           .ifPresent(found ->
@@ -193,6 +194,13 @@ public record BackupAssessment(BackupCoverage coverage, CronTimes times, Instant
         subject,
         failure.at(),
         new LastBackupFailed(subject.kind(), subject.name(), job, failure.cause(), retried));
+  }
+
+  private static StatusProblem missing(BackupSubject subject, BackupStatus.MissingBackups lost) {
+    return warning(
+        subject,
+        lost.at(),
+        new BackupProblems.BackupsMissing(subject.kind(), subject.name(), lost.backups()));
   }
 
   private static StatusProblem failedTest(BackupSubject subject, RestoreTestResult test) {

@@ -26,7 +26,8 @@ public record BackupExpiry(List<String> snapshots, BackupsDeleted result) {
           "restic cannot read some snapshots, so nothing was deleted; run 'restic check' on the"
               + " repository");
     }
-    List<StoredBackup> remaining = new ArrayList<>(contents.backups());
+    List<StoredBackup> listed = contents.backups();
+    List<StoredBackup> remaining = new ArrayList<>(listed);
     Predicate<StoredBackup> misdated = backup -> WallClock.isInFuture(backup.at(), now);
     List<StoredBackup> deleted = prune.deleted(remaining, contents::currentId, now);
     remaining.removeAll(deleted);
@@ -55,7 +56,15 @@ public record BackupExpiry(List<String> snapshots, BackupsDeleted result) {
             .toList();
     return new BackupExpiry(
         List.copyOf(snapshots),
-        new BackupsDeleted(deleted.size(), snapshots.size(), newest, future));
+        new BackupsDeleted(
+            deleted.size(),
+            snapshots.size(),
+            newest,
+            future,
+            prune.statuses().stream()
+                .map(status ->
+                    BackupInventory.compare(prune, status, of(status, remaining).toList(), listed))
+                .toList()));
   }
 
   private static Stream<StoredBackup> of(BackupStatus status, List<StoredBackup> backups) {

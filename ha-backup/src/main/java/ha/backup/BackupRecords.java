@@ -75,7 +75,8 @@ record BackupRecords(JobContext context, Job job) {
         coverage().statusOrNew(subject, backup.settings().repository(), job.started());
     Optional<UntrackedWrites> untracked = untracked();
     return BackupDetail.stored(job)
-        .map(stored -> status.completed(stored).withUntracked(untracked))
+        .map(stored ->
+            inventory().afterBackup(status.completed(stored), stored).withUntracked(untracked))
         .orElseGet(
             () -> afterFailure(status, backup).withUntracked(untracked.or(status::untracked)));
   }
@@ -113,7 +114,7 @@ record BackupRecords(JobContext context, Job job) {
               deleted.isEmpty() || planned.stream().noneMatch(status.subject()::isSame)
                   ? status.last()
                   : deleted.getLast().newest().stream().filter(status::covers).findFirst();
-          return Stream.of(afterCheck(prune, status).pruned(newest))
+          return Stream.of(inventory().afterPrune(afterCheck(prune, status), prune).pruned(newest))
               .filter(next -> !next.equals(status));
         });
   }
@@ -152,6 +153,10 @@ record BackupRecords(JobContext context, Job job) {
             .filter(other -> BackupDetail.stored(other).equals(status.last()))
             .flatMap(other -> other.plan().detail(BackupDetail.class).stream())
             .allMatch(backup -> backup.unchecked().isPresent());
+  }
+
+  private BackupInventory inventory() {
+    return new BackupInventory(context, job);
   }
 
   private BackupCoverage coverage() {

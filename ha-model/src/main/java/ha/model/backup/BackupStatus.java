@@ -5,6 +5,7 @@ import ha.model.NodeName;
 import ha.model.WallClock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,8 @@ import java.util.Optional;
  * @param passedTest the latest restore test that passed; retention keeps its backup
  * @param unprunedSince the time of the first backup since the last prune job
  * @param untracked present if the latest backup has found changes that QEMU had not marked
+ * @param kept the backups that the repository must have, oldest first
+ * @param missing present from the discovery of a loss until a restore test has passed
  */
 public record BackupStatus(
     BackupSubject subject,
@@ -28,8 +31,20 @@ public record BackupStatus(
     Optional<RestoreTestResult> test,
     Optional<RestoreTestResult> passedTest,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Instant> unprunedSince,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<UntrackedWrites> untracked) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<UntrackedWrites> untracked,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KeptBackup> kept,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<MissingBackups> missing) {
   private static final Duration FIRST_RETRY = Duration.ofMinutes(10);
+
+  /** Limits the size of the cluster state. */
+  private static final int MAX_KEPT = 200;
+
+  public BackupStatus {
+    kept = KeptBackup.atMost(MAX_KEPT, kept);
+  }
+
+  /** {@code backups} were not in the repository at the time {@code at}. */
+  public record MissingBackups(Instant at, int backups) {}
 
   /**
    * A backup job that did not finish.
@@ -81,6 +96,8 @@ public record BackupStatus(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
+        List.of(),
         Optional.empty());
   }
 
@@ -94,17 +111,72 @@ public record BackupStatus(
         test,
         passedTest,
         unprunedSince.or(() -> Optional.of(backup.at())),
-        untracked);
+        untracked,
+        kept,
+        missing);
   }
 
   public BackupStatus withUntracked(Optional<UntrackedWrites> found) {
     return new BackupStatus(
-        subject, repository, since, last, failure, test, passedTest, unprunedSince, found);
+        subject,
+        repository,
+        since,
+        last,
+        failure,
+        test,
+        passedTest,
+        unprunedSince,
+        found,
+        kept,
+        missing);
+  }
+
+  public BackupStatus withKept(List<KeptBackup> backups) {
+    return new BackupStatus(
+        subject,
+        repository,
+        since,
+        last,
+        failure,
+        test,
+        passedTest,
+        unprunedSince,
+        untracked,
+        backups,
+        missing);
+  }
+
+  /** Adds to an earlier loss. */
+  public BackupStatus withMissing(Instant at, int backups) {
+    MissingBackups all =
+        new MissingBackups(at, backups + missing.map(MissingBackups::backups).orElse(0));
+    return new BackupStatus(
+        subject,
+        repository,
+        since,
+        last,
+        failure,
+        test,
+        passedTest,
+        unprunedSince,
+        untracked,
+        kept,
+        Optional.of(all));
   }
 
   public BackupStatus renamed(BackupSubject next) {
     return new BackupStatus(
-        next, repository, since, last, failure, test, passedTest, unprunedSince, untracked);
+        next,
+        repository,
+        since,
+        last,
+        failure,
+        test,
+        passedTest,
+        unprunedSince,
+        untracked,
+        kept,
+        missing);
   }
 
   /**
@@ -119,7 +191,17 @@ public record BackupStatus(
   /** After a prune job. {@code newest} is the newest backup that it has left. */
   public BackupStatus pruned(Optional<StoredBackup> newest) {
     return new BackupStatus(
-        subject, repository, since, newest, failure, test, passedTest, Optional.empty(), untracked);
+        subject,
+        repository,
+        since,
+        newest,
+        failure,
+        test,
+        passedTest,
+        Optional.empty(),
+        untracked,
+        kept,
+        missing);
   }
 
   public BackupStatus failed(
@@ -128,7 +210,17 @@ public record BackupStatus(
     Optional<BackupFailure> next =
         Optional.of(new BackupFailure(at, job, cause, canceled, attempts, node));
     return new BackupStatus(
-        subject, repository, since, last, next, test, passedTest, unprunedSince, untracked);
+        subject,
+        repository,
+        since,
+        last,
+        next,
+        test,
+        passedTest,
+        unprunedSince,
+        untracked,
+        kept,
+        missing);
   }
 
   /** False if the latest attempt was only canceled. */
@@ -151,7 +243,9 @@ public record BackupStatus(
         test,
         passedTest,
         unprunedSince,
-        untracked);
+        untracked,
+        kept,
+        missing);
   }
 
   public BackupStatus tested(RestoreTestResult result) {
@@ -165,7 +259,9 @@ public record BackupStatus(
         latest,
         result.passed() ? latest : passedTest,
         unprunedSince,
-        untracked);
+        untracked,
+        kept,
+        missing.filter(_ -> !result.passed()));
   }
 
   /**
@@ -182,7 +278,9 @@ public record BackupStatus(
         test,
         passedTest,
         unprunedSince.map(time -> WallClock.isInFuture(time, now) ? Instant.EPOCH : time),
-        untracked);
+        untracked,
+        kept,
+        missing);
   }
 
   /** The node that a retry avoids, because it may lack restic or the mount. */

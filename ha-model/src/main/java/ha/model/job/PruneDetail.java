@@ -6,7 +6,9 @@ import ha.model.WallClock;
 import ha.model.backup.BackupSettings;
 import ha.model.backup.BackupStatus;
 import ha.model.backup.BackupStatus.RestoreTestResult;
+import ha.model.backup.BackupSubject;
 import ha.model.backup.BackupSubject.SubjectKind;
+import ha.model.backup.KeptBackup;
 import ha.model.backup.Retention;
 import ha.model.backup.StoredBackup;
 import ha.model.message.Described;
@@ -50,16 +52,32 @@ public record PruneDetail(
    * @param snapshots the number of restic snapshots, including those of interrupted backups
    * @param newest the newest remaining backup of each subject that has one
    * @param misdated the IDs of the remaining backups whose time is in the future
+   * @param left one entry for each subject of the job
    */
   public record BackupsDeleted(
       int backups,
       int snapshots,
       List<StoredBackup> newest,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> misdated)
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> misdated,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupsLeft> left)
       implements StepFinding {
     public BackupsDeleted {
       newest = List.copyOf(newest);
       misdated = List.copyOf(misdated);
+      left = List.copyOf(left);
+    }
+  }
+
+  /**
+   * The backups of one subject after a deletion.
+   *
+   * @param missing those that should have remained, but were not in the repository
+   */
+  public record BackupsLeft(
+      BackupSubject subject, List<KeptBackup> kept, List<KeptBackup> missing) {
+    public BackupsLeft {
+      kept = List.copyOf(kept);
+      missing = List.copyOf(missing);
     }
   }
 
