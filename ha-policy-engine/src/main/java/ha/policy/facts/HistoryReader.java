@@ -121,7 +121,7 @@ public final class HistoryReader {
     for (Map.Entry<ResourceId, List<OperationRecord>> entry : byResource.entrySet()) {
       List<OperationRecord> operations = entry.getValue();
       operations.sort(HistoryReader::byAge);
-      if ((isDoubtfulReplica(operations) || isDoubtfulVm(node, operations))
+      if ((isDoubtfulReplica(operations) || isDoubtfulVm(operations))
           && !isPacemakers(node.attributes)) {
         readLast.add(() -> resource(node, entry.getKey(), operations));
       } else {
@@ -142,19 +142,15 @@ public final class HistoryReader {
         && operations.stream().noneMatch(op -> op.operation().equals("start"));
   }
 
-  /**
-   * Whether only a probe suggests a copy of a VM. It either had no answer, or has failed after a
-   * migration to this node whose source has confirmed that it kept the VM.
-   */
-  private boolean isDoubtfulVm(Node node, List<OperationRecord> operations) {
+  /** Whether only a probe that failed or had no answer suggests a copy of a VM. */
+  private static boolean isDoubtfulVm(List<OperationRecord> operations) {
     OperationRecord first = operations.getFirst();
     return first.key().probes()
         && first.agent().has(AgentTrait.VIRTUAL_MACHINE)
         && operations.stream().skip(1).allMatch(op -> op.operation().equals("stop"))
         && (first.status() == Status.TIMED_OUT
             || first.status() == Status.UNKNOWN
-            || (OperationOutcome.of(first) == OperationOutcome.FAILED
-                && MigrationHistory.wasAborted(facts, first.resource(), node)));
+            || OperationOutcome.of(first) == OperationOutcome.FAILED);
   }
 
   /**
@@ -225,7 +221,7 @@ public final class HistoryReader {
       known(r, node);
     }
     RecurringOperations.read(facts, r, node, operations, reader::expired);
-    settle(r, node, role.orElse(Role.STOPPED), reader, isDoubtfulVm(node, operations));
+    settle(r, node, role.orElse(Role.STOPPED), reader, isDoubtfulVm(operations));
     r.targetRole.ifPresent(target -> {
       boolean limits = target == Role.STOPPED || target == Role.UNPROMOTED;
       if (limits && r.next.map(next -> target.compareTo(next.role()) < 0).orElse(true)) {

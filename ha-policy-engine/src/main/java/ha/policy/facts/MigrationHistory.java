@@ -1,6 +1,5 @@
 package ha.policy.facts;
 
-import ha.model.ResourceId;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.OperationRecord.Status;
@@ -91,16 +90,6 @@ final class MigrationHistory {
     if (!left) {
       HistoryReader.activeOn(facts, r, target);
     }
-  }
-
-  /** Whether a member's agent has itself reported the failure of a migration to this node. */
-  static boolean wasAborted(DecisionFacts facts, ResourceId vm, Node target) {
-    return facts.nodes.stream()
-        .filter(Node::sound)
-        .flatMap(source -> source.history().stream())
-        .filter(op -> op.resource().equals(vm) && op.operation().equals("migrate_to"))
-        .filter(op -> op.migrationTarget().equals(Optional.of(target.name)))
-        .anyMatch(op -> op.status() == Status.DONE && !succeeded(op));
   }
 
   /** Handles a failed {@code migrate_from}. The VM may still be on the source. */

@@ -8,9 +8,9 @@ import ha.policy.facts.Resource;
 import java.util.List;
 
 /**
- * Phase: stops a VM on the spare nodes whose probe got no answer, or found the remains of a
- * migration. These stops are added after the propagation, so that they restart neither the running
- * VM nor the resources that depend on it.
+ * Phase: stops a VM on the spare nodes whose probe failed or got no answer. These stops are added
+ * after the propagation, so that they restart neither the running VM nor the resources that depend
+ * on it.
  */
 public final class SpareStops {
   private SpareStops() {}
