@@ -17,6 +17,19 @@ import java.util.TreeMap;
 final class FenceReplies {
   private final Map<Long, ApiEffect.FenceWithoutLeader> waiting = new TreeMap<>();
 
+  /** The peer may be fencing too. A request that skipped the turn could power off both (S8). */
+  static ApiReply alreadyFencing(NodeName node) {
+    return ApiReply.failed(
+        ApiError.Kind.NO_QUORUM,
+        RequestError.FENCE_REQUEST_REFUSED,
+        "this node is already fencing "
+            + node
+            + ", and waits for its turn so that one node survives",
+        Fix.hactl("status")
+            .after(
+                "repeat the command if it is still needed in a minute; to follow the fence, run"));
+  }
+
   void await(long request, ApiEffect.FenceWithoutLeader call) {
     waiting.put(request, call);
   }

@@ -485,6 +485,13 @@ public final class Agreement {
     }
   }
 
+  /**
+   * Whether this one of two nodes is going to fence its peer, but its first turn is still ahead.
+   */
+  public boolean awaitsFenceTurn() {
+    return state.twoNodes.awaitsTurn();
+  }
+
   /** Returns a snapshot of the current state. */
   public AgreementView view() {
     TermRole role = state.role;

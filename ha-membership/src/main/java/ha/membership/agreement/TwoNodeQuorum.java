@@ -165,6 +165,10 @@ final class TwoNodeQuorum {
     return asked != null && asked.node.equals(node) && !failed;
   }
 
+  boolean awaitsTurn() {
+    return asked != null && schedule.isAhead(asked.first);
+  }
+
   boolean announcedShutdown(NodeName node, Incarnation incarnation) {
     return incarnation.equals(cleanShutdowns.get(node));
   }
