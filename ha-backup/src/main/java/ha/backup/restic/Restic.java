@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import ha.agents.command.Command;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
+import ha.agents.command.PipedProgram;
 import ha.agents.filesystem.NfsMount;
 import ha.backup.restic.ResticException.ResticFailure;
 import ha.backup.restic.ResticProcess.OutputParser;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -56,15 +58,24 @@ public final class Restic implements BackupRepository {
 
   private static final Duration LOCK_RETRY = Duration.ofSeconds(10);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RELISTING_DELAY = Duration.ofSeconds(1);
+  private static final int MAX_LISTINGS = 10;
   private static final int MAX_IDS_PER_CALL = 1000;
   private static final Path ROOT = Path.of("/");
   private static final Predicate<String> HARMLESS =
       Pattern.compile("^\\s*$|^subprocess ssh: |returned error, retrying|successful after")
           .asPredicate();
+  private static final Predicate<String> DELETED_SNAPSHOT =
+      Pattern.compile("<snapshot/.*(?:no such file or directory|does not exist)").asPredicate();
 
   @FunctionalInterface
   private interface ResticCall<T> {
     T run() throws IOException, InterruptedException;
+  }
+
+  @FunctionalInterface
+  private interface ResticReader<T> {
+    T read(ResticProcess process) throws IOException, InterruptedException;
   }
 
   private record ResticSummary(
@@ -149,11 +160,15 @@ public final class Restic implements BackupRepository {
   /** Needs no write access and no lock. */
   @Override
   public RepositoryContents contents(Duration timeout) throws IOException, InterruptedException {
-    try (ResticProcess process = start(ROOT, ResticCommands.LIST_SNAPSHOTS)) {
-      List<ResticSnapshot> snapshots = finish(process, timeout, ResticSnapshot::readAll);
-      // restic skips an unreadable snapshot and exits with 0. Its warning differs between versions.
-      return new RepositoryContents(snapshots, process.errors().lines().allMatch(HARMLESS));
-    }
+    return read(
+        ResticCommands.LIST_SNAPSHOTS,
+        _ -> {},
+        process -> {
+          List<ResticSnapshot> snapshots = finish(process, timeout, ResticSnapshot::readAll);
+          // restic skips an unreadable snapshot and exits with 0. Its warning differs between
+          // versions.
+          return new RepositoryContents(snapshots, process.errors().lines().allMatch(HARMLESS));
+        });
   }
 
   /**
@@ -426,9 +441,37 @@ public final class Restic implements BackupRepository {
   /** Returns the output. {@code errors} gets each line of the error output, on another thread. */
   String run(List<String> arguments, Consumer<String> errors)
       throws IOException, InterruptedException {
-    try (ResticProcess process =
-        new ResticProcess(address(), commands.open(mounted().command(arguments, ROOT)), errors)) {
-      return finish(process, STALL_TIMEOUT);
+    return read(arguments, errors, process -> finish(process, STALL_TIMEOUT));
+  }
+
+  /**
+   * Runs a command that takes no lock. It starts again if a snapshot that it has listed is deleted:
+   * restic would retry each such file for a long time, and then report it as damaged.
+   */
+  private <T> T read(List<String> arguments, Consumer<String> errors, ResticReader<T> reader)
+      throws IOException, InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      PipedProgram program = commands.open(mounted().command(arguments, ROOT));
+      boolean mayRepeat = attempt < MAX_LISTINGS;
+      AtomicBoolean outdated = new AtomicBoolean();
+      Consumer<String> listener =
+          line -> {
+            errors.accept(line);
+            if (mayRepeat && DELETED_SNAPSHOT.test(line) && !outdated.getAndSet(true)) {
+              program.interrupt();
+            }
+          };
+      try (ResticProcess process = new ResticProcess(address(), program, listener)) {
+        T result = reader.read(process);
+        if (!outdated.get()) {
+          return result;
+        }
+      } catch (IOException e) {
+        if (!outdated.get()) {
+          throw e;
+        }
+      }
+      Thread.sleep(RELISTING_DELAY);
     }
   }
 

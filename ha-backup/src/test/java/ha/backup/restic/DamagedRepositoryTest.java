@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -85,6 +86,22 @@ final class DamagedRepositoryTest {
 
     new RepositoryCheck(restic).checkStructure();
     assertThat(restic.contents(TIMEOUT).backups()).containsExactly(intact);
+  }
+
+  /** A link without a target is listed but cannot be read, like a file that was just deleted. */
+  @Test
+  void aCheckStartsAgainIfASnapshotIsDeletedAfterItWasListed() throws Exception {
+    backUp(restic, WEB, node.source(DATA), AT);
+    Path deleted = largestFile("snapshots").resolveSibling("ab".repeat(32));
+    Files.createSymbolicLink(deleted, Path.of("nowhere"));
+    AtomicBoolean noticed = new AtomicBoolean();
+
+    var _ =
+        restic.run(
+            List.of("--no-lock", "check", "--quiet"),
+            _ -> noticed.compareAndSet(false, deleted.toFile().delete()));
+
+    assertThat(noticed).isTrue();
   }
 
   /** The output is that of restic 0.14. */
