@@ -194,6 +194,7 @@ public final class DrbdAgent implements ResourceAgent {
 
   private AgentResult begun(AgentCall call, Drbd drbd, DrbdAction command)
       throws InterruptedException {
+    new BackingVolumes(call, system).activate(drbd.name());
     return AgentResult.inOrder(
         () -> marks(call, drbd).beforeAttach(),
         () -> disks.withAdvice(call, drbd, drbd.bringUp(command)),
@@ -235,6 +236,7 @@ public final class DrbdAgent implements ResourceAgent {
       return AgentResult.OK;
     }
     Drbd drbd = drbd(call, resource.get());
+    ForcedRelease release = new ForcedRelease(call, system);
     String problem = "";
     while (true) {
       switch (drbd.look()) {
@@ -250,6 +252,7 @@ public final class DrbdAgent implements ResourceAgent {
           if (!problem.isEmpty() && !call.pause(POLL)) {
             return new TimedOut(problem + new DeviceHolders(system).sentence(there.state()));
           }
+          release.ifOverdue(there.state());
         }
       }
       AgentResult said = drbd.down();
@@ -322,6 +325,7 @@ public final class DrbdAgent implements ResourceAgent {
       return AgentResult.NOT_RUNNING;
     }
     Drbd drbd = drbd(call, resource.get());
+    ForcedRelease release = new ForcedRelease(call, system);
     String problem = "";
     while (true) {
       Found found = drbd.look();
@@ -334,6 +338,7 @@ public final class DrbdAgent implements ResourceAgent {
       if (!problem.isEmpty() && !call.pause(POLL)) {
         return new TimedOut("not demoted: " + problem + new DeviceHolders(system).sentence(state));
       }
+      release.ifOverdue(state);
       AgentResult said = drbd.secondary(state);
       if (isUnanswered(said)) {
         return said;

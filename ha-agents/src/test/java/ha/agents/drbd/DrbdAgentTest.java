@@ -394,7 +394,7 @@ class DrbdAgentTest extends AgentContract {
       assertThat(quickly(operation))
           .isInstanceOfSatisfying(
               TimedOut.class,
-              t -> assertThat(t.reason()).contains("held open").contains("mounted on /srv/xen"));
+              t -> assertThat(t.reason()).contains("held open").contains("the mount /srv/xen"));
     }
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.PROMOTED);
     drbd.heldOpen = false;

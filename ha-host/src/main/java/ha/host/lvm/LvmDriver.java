@@ -149,6 +149,20 @@ public final class LvmDriver {
     return lvm("lvchange", "--activate", "y", volume);
   }
 
+  /** Also activates a volume that {@code lvm.conf} or its own flag excludes from activation. */
+  public static List<String> activateExcluded(String group, String name) {
+    String settings = "devices { %s } activation { volume_list=[\"%s\"] }".formatted(FILTER, group);
+    return List.of(
+        PROGRAM,
+        "lvchange",
+        "--config",
+        settings,
+        "--activate",
+        "y",
+        "--ignoreactivationskip",
+        group + "/" + name);
+  }
+
   /** Loads the volume's mapping again, and resumes its I/O. */
   public static List<String> refresh(String volume) {
     return lvm("lvchange", "--refresh", volume);
