@@ -36,17 +36,45 @@ public record FailoverReadiness(Survival verdict, List<PredictedLoss> losses, St
    * @param affected the resources that would stay down, or for which that is unknown
    * @param expendable resources that would stay down by design: they have a negative priority, or
    *     no other node is allowed
-   * @param reason for the first affected resource
+   * @param reason for the first affected resource, or else for the first frozen one
+   * @param frozen resources on the other nodes whose writes would be suspended
    */
   public record PredictedLoss(
       NodeName node,
       Survival verdict,
       List<ResourceId> affected,
       List<ResourceId> expendable,
-      String reason) {
+      String reason,
+      List<ResourceId> frozen) {
     public PredictedLoss {
       affected = List.copyOf(affected);
       expendable = List.copyOf(expendable);
+      frozen = List.copyOf(frozen);
+    }
+
+    public PredictedLoss(
+        NodeName node,
+        Survival verdict,
+        List<ResourceId> affected,
+        List<ResourceId> expendable,
+        String reason) {
+      this(node, verdict, affected, expendable, reason, List.of());
+    }
+
+    /** The same loss if it also freezes these resources, which is always a risk. */
+    public PredictedLoss freezing(List<ResourceId> resources, String cause) {
+      return verdict == Survival.AT_RISK
+          ? new PredictedLoss(node, verdict, affected, expendable, reason, resources)
+          : new PredictedLoss(node, Survival.AT_RISK, List.of(), expendable, cause, resources);
+    }
+
+    private String harm() {
+      String down = Phrases.few(affected, MAX_NAMED, ", ") + " would stay down";
+      if (frozen.isEmpty()) {
+        return down;
+      }
+      String freeze = Phrases.few(frozen, MAX_NAMED, ", ") + " would freeze";
+      return affected.isEmpty() ? freeze : down + ", and " + freeze;
     }
 
     public String text() {
@@ -56,12 +84,7 @@ public record FailoverReadiness(Survival verdict, List<PredictedLoss> losses, St
         case UNKNOWN ->
             "if " + node + " fails, it is unknown whether " + names + " can restart: " + reason;
         case AT_RISK ->
-            "if "
-                + node
-                + " fails, "
-                + names
-                + " would stay down"
-                + (reason.isEmpty() ? "" : ": " + reason);
+            "if " + node + " fails, " + harm() + (reason.isEmpty() ? "" : ": " + reason);
       };
     }
   }

@@ -19,14 +19,17 @@ import ha.api.Refusal;
 import ha.api.VerdictAnswer;
 import ha.api.VerdictQuestion;
 import ha.api.VerdictResult;
+import ha.api.WhatIfRequest;
 import ha.core.api.request.OperatorRequestHandler;
 import ha.core.api.request.PromisedMigrations;
 import ha.core.api.status.AlertFailures;
+import ha.core.api.status.VolumeHeldOpen;
 import ha.core.api.verdict.ClusterVerdict;
 import ha.core.api.verdict.LiveMoves;
 import ha.core.api.verdict.MoveForecast;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.PlanSummaries;
+import ha.core.api.whatif.WhatIfHandler;
 import ha.core.controller.event.CoreEvent;
 import ha.core.controller.state.FenceCheckResult;
 import ha.core.controller.state.HostProblem;
@@ -37,6 +40,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.RehearsalResult;
 import ha.model.json.Json;
+import ha.model.ledger.FenceDiskAccess;
 import ha.model.ledger.NetworkProbeReport;
 import ha.model.ledger.Rehearsals;
 import ha.model.ledger.SelinuxMode;
@@ -48,6 +52,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -256,7 +261,12 @@ final class VmVerdictTest {
   void aFailingDrbdadmAffectsOnlyTheUsersOfItsVolume() {
     String attribute = DrbdToolFault.attribute(new ResourceId("disk"));
     scene.attribute(ALICE, attribute, "Parse error");
-    assertAnswer(WEB, FAILOVER, "YES");
+    assertAnswer(WEB, FAILOVER, "NO failover-at-risk");
+    assertThat(answer(WEB, FAILOVER).cause()).startsWith("it would freeze if bob fails");
+    assertThat(headline().summary())
+        .isEqualTo(
+            "failover is at risk: if bob fails, web would freeze: DRBD on alice cannot ask the"
+                + " cluster: Parse error");
     assertAnswer(WEB, MIGRATION, "NO drbdadm-fails");
     assertAnswer(MAIL, FAILOVER, "YES");
     assertThatThrownBy(() -> moves().checked(Map.of(WEB, BOB))).hasMessageContaining("Parse error");
@@ -269,6 +279,90 @@ final class VmVerdictTest {
     fenceCheck(ALICE, false);
     assertAnswer(WEB, FAILOVER, "NO fence-device-failed");
     assertAnswer(MAIL, FAILOVER, "YES");
+  }
+
+  @Test
+  void anEmptyServerThatCannotBeFencedFreezesTheOthersVms() throws Refusal {
+    scene.reconfigure("prefers: {bob: 50}", "target-role: stopped");
+    fenceCheck(BOB, false);
+
+    assertThat(answer(WEB, FAILOVER).cause())
+        .isEqualTo("it would freeze if bob fails: bob cannot be fenced: b: detail");
+    assertThat(headline().summary())
+        .startsWith("failover is at risk: if bob fails, web would freeze");
+    assertThat(
+            WhatIfHandler.answer(new WhatIfRequest(List.of(BOB)), scene.view(), Scheduler::decide)
+                .summary())
+        .contains("web freezes");
+    moves().requireSpare(BOB);
+  }
+
+  @Test
+  void aLossNamesBothItsOwnVmsAndTheFrozenOnes() {
+    fenceCheck(BOB, false);
+
+    assertThat(headline().summary())
+        .startsWith(
+            "failover is at risk: if bob fails, mail would stay down, and web would freeze");
+  }
+
+  @Test
+  void aMissingFencePeerHandlerFreezesTheVmsOfItsServer() {
+    scene.attribute(
+        ALICE,
+        HostProblem.Kind.DRBD_SETUP.attribute(),
+        new HostProblem("the handler is missing", "", "reinstall it").write());
+
+    assertThat(answer(WEB, FAILOVER).cause()).contains("would freeze", "the handler is missing");
+  }
+
+  @Test
+  void aVmThatWritesOnlyToItsPeerWouldFreeze() {
+    scene.attribute(
+        ALICE, "drbd-disk", "role=Primary disk=Diskless peer=peer,Connected,Secondary,UpToDate");
+
+    assertThat(headline().summary()).contains("if bob fails, web would freeze");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNREADABLE", "UNWRITABLE"})
+  void aFenceDiskCountsOnlyWhileItIsAccessible(FenceDiskAccess access) {
+    scene.reconfigure(
+        "a: {agent: ipmi, address: 127.0.1.1, user: ha, password-file: a}",
+        "a: {agent: disk, path: /mnt/nas/fence}");
+    scene.attribute(BOB, FenceDiskAccess.ATTRIBUTE, FenceDiskAccess.READABLE.name());
+    assertThat(headline().verdict()).isNotEqualTo(Survival.AT_RISK);
+
+    scene.attribute(BOB, FenceDiskAccess.ATTRIBUTE, access.name());
+
+    assertAnswer(WEB, FAILOVER, "NO fence-disk-" + access.name().toLowerCase(Locale.ROOT));
+    assertThat(headline().summary())
+        .startsWith("failover is at risk: if alice fails")
+        .contains("the fence disk");
+  }
+
+  @Test
+  void aVolumeThatIsHeldOpenRefusesEachMigrationOfItsVm() throws Refusal {
+    scene.attribute(
+        ALICE, VolumeHeldOpen.attribute(new ResourceId("disk")), "the mapping /dev/mapper/p1");
+
+    assertThat(scene.problems()).contains("[volume-held-open]", "/dev/mapper/p1");
+    assertAnswer(WEB, MIGRATION, "NO volume-held-open");
+    assertAnswer(WEB, FAILOVER, "YES");
+    assertThatThrownBy(() -> moves().checked(Map.of(WEB, BOB))).hasMessageContaining("mapper/p1");
+    for (Order order :
+        List.of(
+            new Order.StandbyOrder(ALICE, true, Optional.empty(), ""),
+            new Order.MigrateOrder(WEB, Optional.of(BOB), Optional.empty(), ""))) {
+      assertThatThrownBy(() -> sendWithYes(order)).hasMessageContaining("mapper/p1");
+    }
+    sendWithYes(new Order.MigrateOrder(MAIL, Optional.of(ALICE), Optional.empty(), ""));
+  }
+
+  private void sendWithYes(Order order) throws Refusal {
+    ApiView view = scene.view();
+    var request = new OperatorRequestHandler(view, view.requireLeader(), "root").handle(order);
+    var _ = PromisedMigrations.addTo(request, new OrderRequest(order), view, Scheduler::decide);
   }
 
   @Test

@@ -2,6 +2,7 @@ package ha.daemon.alert;
 
 import ha.api.FailoverReadiness;
 import ha.api.StatusProblem;
+import ha.core.api.status.MaintenanceWithoutEnd;
 import ha.core.api.view.ApiView;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -11,6 +12,7 @@ import ha.model.message.Fix;
 import ha.model.message.Message;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
+import java.time.Instant;
 import java.util.List;
 
 /** The alert of the failover check. The status has a line of its own for this. */
@@ -29,6 +31,7 @@ public record FailoverAtRisk(NodeName node, List<ResourceId> resources, String d
                         || readiness.losses().size() < d.withoutWitnesses().nodes().size())
                 .isPresent()
             || view.record().overrides().stream()
+                .filter(fact -> !isForgottenStandby(fact, view.at()))
                 .map(ClusterRecord.OverrideFact::override)
                 .anyMatch(o ->
                     o instanceof OperatorOverride.Standby
@@ -41,6 +44,14 @@ public record FailoverAtRisk(NodeName node, List<ResourceId> resources, String d
                 loss.node(),
                 new FailoverAtRisk(loss.node(), loss.affected(), loss.text())))
         .toList();
+  }
+
+  /** A forgotten maintenance is a problem of its own. A job reports its own delays. */
+  private static boolean isForgottenStandby(ClusterRecord.OverrideFact fact, Instant now) {
+    return fact.override() instanceof OperatorOverride.Standby standby
+        && standby.expires().isEmpty()
+        && fact.job().isEmpty()
+        && !now.isBefore(fact.since().plus(MaintenanceWithoutEnd.GRACE));
   }
 
   @Override

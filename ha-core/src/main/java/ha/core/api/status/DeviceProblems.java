@@ -87,9 +87,7 @@ public interface DeviceProblems {
     @Override
     public Message message() {
       return Message.of(node + " cannot read its fence disk reliably")
-          .next(
-              "until the disk has worked for a minute, a server that loses power together with its"
-                  + " BMC does not fail over")
+          .next("the disk counts as a fence device again when it has worked for a minute")
           .fixes(
               Fix.run("journalctl", "-u", "had", "-g", "fence disk")
                   .after("check the NAS or disk; for the cause, run on " + node));

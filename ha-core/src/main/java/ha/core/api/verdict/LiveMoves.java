@@ -75,6 +75,8 @@ public final class LiveMoves implements MovePlanner {
     return status().failover().stream()
         .flatMap(all -> all.losses().stream())
         .filter(loss -> loss.verdict() == FailoverReadiness.Survival.AT_RISK)
+        // An empty server with a broken BMC can still be shut down and replaced.
+        .filter(loss -> !loss.affected().isEmpty())
         .toList();
   }
 

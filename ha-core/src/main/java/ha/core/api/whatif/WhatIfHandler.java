@@ -74,7 +74,7 @@ public final class WhatIfHandler {
       }
     }
     return predict(request.lost(), s, definitions, s.planInputs(definitions), decider)
-        .answer(request);
+        .answer(request, s, definitions);
   }
 
   static WhatIfHandler predict(
@@ -108,10 +108,14 @@ public final class WhatIfHandler {
     return fates;
   }
 
-  private WhatIfAnswer answer(WhatIfRequest request) {
+  private WhatIfAnswer answer(WhatIfRequest request, ApiView view, Definitions definitions) {
     List<ResourceFate> fates = fates();
+    List<ResourceId> freezing =
+        PredictedFreezes.after(survivors, view, definitions).keySet().stream()
+            .filter(name -> !with(Fate.DOWN, fates).contains(name))
+            .toList();
     return new WhatIfAnswer(
-        survivors.noQuorum().isEmpty(), fenced(), fates, summary(request, fates));
+        survivors.noQuorum().isEmpty(), fenced(), fates, summary(request, fates, freezing));
   }
 
   /** In a two-node cluster, the survivor fences its peer before any plan is made. */
@@ -195,7 +199,8 @@ public final class WhatIfHandler {
         .orElse("");
   }
 
-  private String summary(WhatIfRequest request, List<ResourceFate> fates) {
+  private String summary(
+      WhatIfRequest request, List<ResourceFate> fates, List<ResourceId> freezing) {
     List<String> parts = new ArrayList<>();
     survivors.noQuorum().ifPresent(why -> parts.add("quorum is lost (" + why + ")"));
     if (survivors.noQuorum().isEmpty()) {
@@ -203,10 +208,11 @@ public final class WhatIfHandler {
     }
     say(fenced(), "is fenced", "are fenced", parts);
     say(with(Fate.DOWN, fates), "is down", "are down", parts);
+    say(freezing, "freezes", "freeze", parts);
     say(with(Fate.MOVES, fates), "moves", "move", parts);
     say(with(Fate.RESTARTS, fates), "restarts", "restart", parts);
     say(with(Fate.FEWER, fates), "has fewer instances", "have fewer instances", parts);
-    if (fates.stream().allMatch(fate -> fate.outcome() == Fate.STAYS)) {
+    if (freezing.isEmpty() && fates.stream().allMatch(fate -> fate.outcome() == Fate.STAYS)) {
       parts.add("no resource is affected");
     }
     List<NodeName> lost = request.lost().stream().distinct().toList();

@@ -36,6 +36,7 @@ record NextBootCheck(NodeConfig running) implements ReadinessCheck {
             .toArray(String[]::new);
     return Optional.of(
         server.fingerprintOfFiles(modules)
+            + new BootFiles(server).fingerprint()
             + server.fingerprint(
                 "/boot/vmlinuz-*",
                 running.file().toAbsolutePath().toString(),
@@ -53,7 +54,8 @@ record NextBootCheck(NodeConfig running) implements ReadinessCheck {
     Optional<HostProblem> module = module(server);
     Optional<HostProblem> network = network(server);
     Optional<HostProblem> libvirt = libvirt(server);
-    return daemon(server).or(() -> module).or(() -> network).or(() -> libvirt);
+    Optional<HostProblem> system = new BootFiles(server).problem();
+    return daemon(server).or(() -> module).or(() -> network).or(() -> libvirt).or(() -> system);
   }
 
   /** libvirt reads this file only when it starts, and has no command that validates it. */

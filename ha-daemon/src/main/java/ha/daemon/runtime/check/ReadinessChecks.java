@@ -31,6 +31,9 @@ public final class ReadinessChecks {
     NodeName self = config.node();
     DrbdToolCheck.schedule(self, host, tasks, attributes::set);
     // A daemon that shares its host with others, as in a demo, has no host of its own to check.
+    if (HostMonitor.runsAsService()) {
+      HeldVolumeCheck.schedule(self, host, Path.of("/"), tasks, attributes::set);
+    }
     Map<HostProblem.Kind, ReadinessCheck> checks =
         HostMonitor.runsAsService() ? ofHost(config, repositories) : Map.of();
     Map<HostProblem.Kind, ReadinessTask<HostProblem>> awaited =

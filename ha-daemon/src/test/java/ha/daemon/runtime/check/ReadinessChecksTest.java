@@ -271,6 +271,41 @@ final class ReadinessChecksTest {
     assertThat(problem(check)).contains("masked");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'/data ext4 defaults ', true",
+    "/data ext4 defaults /dev/sdb1, true",
+    "/data ext4 defaults /dev/drbd100, true",
+    "/data ext4 defaults /dev/sda1, false",
+    "'/data ext4 rw,nofail ', false",
+    "'none swap sw ', false",
+    "/mnt/nas nfs defaults nas:/backups, false"
+  })
+  void theNextBootNeedsTheDevicesOfItsMounts(String entry, boolean stops) throws Exception {
+    NextBootCheck check = bootableHost();
+    write("etc/fstab", "");
+    write("dev/sda1", "");
+    host.install(_ -> "", "findmnt");
+    host.answer("--fstab", 0, entry + "\n");
+
+    assertThat(problem(check).contains("the device for /data is not available")).isEqualTo(stops);
+  }
+
+  @Test
+  void theNextBootNeedsSshdAndTheBootLoader() throws Exception {
+    NextBootCheck check = bootableHost();
+    write("etc/ssh/sshd_config", "");
+    write("boot/grub/grub.cfg", "");
+    Files.createDirectories(root.resolve("run/sshd"));
+    host.install(_ -> "", "sshd", "grub-script-check");
+    assertThat(problem(check)).isEmpty();
+
+    host.answer("-t", 255, "line 4: Bad configuration option: Prot");
+    assertThat(problem(check)).contains("sshd would not start", "line 4");
+    host.answer("/boot/grub/grub.cfg", 1, "Syntax error at line 9");
+    assertThat(problem(check)).contains("the boot loader would fail", "line 9");
+  }
+
   @Test
   void theNextStartOfLibvirtNeedsItsUser() throws Exception {
     NextBootCheck check = bootableHost();
