@@ -49,6 +49,7 @@ final class AlertSender {
   private final Transport transport;
   private final Context context;
   private final DeliverySchedule schedule;
+  private final VerificationSchedule verification;
   private final ProblemWatch watch = new ProblemWatch();
 
   private final DroppedAlerts drops;
@@ -79,7 +80,13 @@ final class AlertSender {
       MonoClock clock,
       InstantSource wall) {}
 
-  private record DeliveryFailure(Instant since, String why, boolean ofTest) {}
+  private enum FailureOrigin {
+    DELIVERY,
+    TEST,
+    VERIFICATION
+  }
+
+  private record DeliveryFailure(Instant since, String why, FailureOrigin origin) {}
 
   AlertSender(String name, AlertDefinition definition, Transport transport, Context context) {
     this.name = name;
@@ -87,6 +94,7 @@ final class AlertSender {
     this.transport = transport;
     this.context = context;
     this.schedule = new DeliverySchedule(!isAgent());
+    this.verification = new VerificationSchedule(context.clock().now());
     this.drops = new DroppedAlerts(name, definition, context.store());
     this.order = new DeliveryOrder(isAgent(), new Recorder());
   }
@@ -130,7 +138,7 @@ final class AlertSender {
     }
     List<Alert> waiting = waiting(forAll);
     if (waiting.isEmpty()) {
-      if (!forAll && trouble.filter(t -> !t.ofTest()).isPresent()) {
+      if (!forAll && trouble.filter(t -> t.origin() == FailureOrigin.DELIVERY).isPresent()) {
         troubled(Optional.empty()); // The new sender reports its own failures.
       }
     } else if (schedule.isDue(view.now())) {
@@ -162,7 +170,7 @@ final class AlertSender {
         done = sendAll();
         boolean onlySlowed = accepted > 0 && retryAfter().isPresent();
         if (relay.isPresent() || (!done && !onlySlowed)) {
-          ownFailure.ifPresent(failure -> report(failure, false));
+          ownFailure.ifPresent(failure -> report(failure, FailureOrigin.DELIVERY));
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -281,9 +289,44 @@ final class AlertSender {
   boolean test(AlertMessage message) throws InterruptedException {
     Optional<DeliveryException> failure = deliver(message, timeout());
     synchronized (this) {
-      failure.ifPresentOrElse(e -> report(e, true), schedule::works);
+      failure.ifPresentOrElse(e -> report(e, FailureOrigin.TEST), schedule::works);
     }
     return failure.isEmpty();
+  }
+
+  /** Starts a verification if one is due, or if a rehearsal has just ended. */
+  synchronized void verifyIfDue(boolean rehearsed) {
+    if (rehearsed) {
+      verification.rehearsed(context.clock().now());
+    }
+    if (verification.begin(context.clock().now())) {
+      context.threads().newThread(this::verify).start();
+    }
+  }
+
+  private void verify() {
+    Optional<DeliveryException> failure = Optional.empty();
+    try {
+      transport.verify(timeout());
+    } catch (DeliveryException e) {
+      failure = Optional.of(e);
+    } catch (RuntimeException e) {
+      LOG.error("Bug: cannot verify the alert recipient {}", name, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return;
+    }
+    verified(failure);
+  }
+
+  /** A pass does not end the failure of a real message, whose content the server may refuse. */
+  private synchronized void verified(Optional<DeliveryException> failure) {
+    if (verification.ended(failure.isEmpty(), context.clock().now())) {
+      report(failure.orElseThrow(), FailureOrigin.VERIFICATION);
+    } else if (failure.isEmpty()
+        && trouble.filter(t -> t.origin() == FailureOrigin.VERIFICATION).isPresent()) {
+      troubled(Optional.empty());
+    }
   }
 
   /** Delivers a message for another node, which is responsible for reporting a failure. */
@@ -295,11 +338,11 @@ final class AlertSender {
     return Durations.min(definition.timeout(), AlertPeers.LONGEST);
   }
 
-  private synchronized void report(DeliveryException failure, boolean ofTest) {
+  private synchronized void report(DeliveryException failure, FailureOrigin origin) {
     // Keep the first reason, because each change costs a log entry. A test always updates it.
-    if (trouble.isEmpty() || ofTest) {
+    if (trouble.isEmpty() || origin == FailureOrigin.TEST) {
       Instant since = trouble.map(DeliveryFailure::since).orElseGet(context.wall()::instant);
-      troubled(Optional.of(new DeliveryFailure(since, failure.why(), ofTest)));
+      troubled(Optional.of(new DeliveryFailure(since, failure.why(), origin)));
       LOG.warn(
           "alerts to {} cannot be delivered: {} [{}]",
           name,
@@ -333,7 +376,9 @@ final class AlertSender {
   private synchronized void accepted(Receipt receipt, Instant at, boolean ofTest) {
     result = receipt.result();
     if (receipt.failure().isPresent()) {
-      report(DeliveryException.unreached(receipt.failure().get()), ofTest);
+      report(
+          DeliveryException.unreached(receipt.failure().get()),
+          ofTest ? FailureOrigin.TEST : FailureOrigin.DELIVERY);
       return;
     }
     recordDelivery(at);

@@ -22,7 +22,9 @@ import ha.model.NodeName;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.AlertKind;
 import ha.model.definition.Definitions;
+import ha.model.job.RehearsalResult;
 import ha.model.key.Spelling;
+import ha.model.ledger.Rehearsals;
 import ha.model.message.Fix;
 import ha.model.yaml.NodeConfig;
 import java.time.Duration;
@@ -69,6 +71,7 @@ public final class Alerting implements LocalHandlers.AlertCalls {
   private volatile boolean sends;
   private volatile MonoTime redefined;
   private Optional<AlertView> lastView = Optional.empty();
+  private Optional<Instant> lastRehearsal = Optional.empty();
 
   /**
    * Loads the stored alerts.
@@ -178,6 +181,20 @@ public final class Alerting implements LocalHandlers.AlertCalls {
   /** Checks the current problems and starts the deliveries that are due. */
   public void check(ApiView view, Optional<FailoverReadiness> failover, boolean checkPending) {
     check(AlertView.of(view, failover, checkPending, context.clock().now()));
+    view.definitions()
+        .filter(definitions -> !definitions.witnesses().contains(self))
+        .ifPresent(definitions ->
+            verifyRecipients(
+                Rehearsals.latest(definitions, view.record())
+                    .map(RehearsalResult::at)
+                    .orElse(Instant.EPOCH)));
+  }
+
+  /** Every server verifies the recipients, because each one may be the survivor. */
+  void verifyRecipients(Instant rehearsal) {
+    boolean rehearsed = lastRehearsal.filter(known -> !known.equals(rehearsal)).isPresent();
+    lastRehearsal = Optional.of(rehearsal);
+    senders.values().forEach(sender -> sender.verifyIfDue(rehearsed));
   }
 
   void check(AlertView view) {

@@ -3,11 +3,14 @@ package ha.daemon.alert;
 import ha.api.AlertMessage;
 import ha.model.definition.AlertDefinition;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,14 +41,30 @@ record Sendmail(AlertDefinition.ByMail mail, UserPrograms programs) implements T
     programs.run(
         mail.sendmail(), arguments, new TreeMap<>(Map.of("HA_MAIL", text(message))), timeout);
     // The check comes second, so that a wrong result cannot suppress an alert.
-    return new MailerRoutes(mail, programs)
-        .failure()
-        .map(
-            why -> Receipt.incomplete(why + "; configure a relay in it, or run hactl alerts setup"))
+    return routingFailure()
+        .map(Receipt::incomplete)
         .orElse(
             Receipt.of(
                 "handed to %s, which does not confirm the delivery; check that the mail arrives"
                     .formatted(mail.sendmail())));
+  }
+
+  @Override
+  public void verify(Duration timeout) throws DeliveryException, InterruptedException {
+    Path program = Path.of(mail.sendmail());
+    Optional<String> failure =
+        program.isAbsolute() && !Files.isExecutable(program)
+            ? Optional.of(program + " is missing; install a mailer, or run hactl alerts setup")
+            : routingFailure();
+    if (failure.isPresent()) {
+      throw DeliveryException.unreached(failure.get());
+    }
+  }
+
+  private Optional<String> routingFailure() throws DeliveryException, InterruptedException {
+    return new MailerRoutes(mail, programs)
+        .failure()
+        .map(why -> why + "; configure a relay in it, or run hactl alerts setup");
   }
 
   private String text(AlertMessage message) {

@@ -20,11 +20,20 @@ record Smtp(AlertDefinition.BySmtp mail, Path directory) implements Transport {
   @Override
   public Receipt deliver(AlertMessage message, Duration timeout)
       throws DeliveryException, InterruptedException {
+    return session(timeout).send(message);
+  }
+
+  @Override
+  public void verify(Duration timeout) throws DeliveryException, InterruptedException {
+    session(timeout).verify();
+  }
+
+  private SmtpSession session(Duration timeout) throws DeliveryException {
     Optional<String> password =
         mail.passwordFile().isPresent()
             ? Optional.of(Transport.secret(directory.resolve(mail.passwordFile().get())))
             : Optional.empty();
     TrustedCertificates trusted = TrustedCertificates.of(mail.caFile().map(directory::resolve));
-    return new SmtpSession(mail, password, trusted, timeout).send(message);
+    return new SmtpSession(mail, password, trusted, timeout);
   }
 }

@@ -61,9 +61,33 @@ final class SmtpSession {
     this.connection = new SmtpConnection(server, timeout);
   }
 
+  /** The commands that follow the login. */
+  private interface MailTransaction {
+    Receipt run(Session session, Client client) throws MessagingException;
+  }
+
+  Receipt send(AlertMessage alert) throws DeliveryException, InterruptedException {
+    return withTimeout((session, client) -> {
+      MimeMessage message = message(session, alert);
+      client.sendMessage(message, message.getAllRecipients());
+      return Receipt.of(
+          "accepted by " + server.address() + ": " + quote(client.getLastServerResponse()));
+    });
+  }
+
+  /** Logs in and names the sender and the recipients, but sends no message. */
+  void verify() throws DeliveryException, InterruptedException {
+    var _ =
+        withTimeout((_, client) -> {
+          client.offerEnvelope();
+          return Receipt.ACCEPTED;
+        });
+  }
+
   /** Uses a thread, because a socket's timeouts cover neither DNS nor the whole session. */
-  Receipt send(AlertMessage message) throws DeliveryException, InterruptedException {
-    FutureTask<Receipt> receipt = new FutureTask<>(() -> exchange(message));
+  private Receipt withTimeout(MailTransaction transaction)
+      throws DeliveryException, InterruptedException {
+    FutureTask<Receipt> receipt = new FutureTask<>(() -> exchange(transaction));
     Thread.ofPlatform().daemon().name("smtp").start(receipt);
     try {
       return receipt.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -81,7 +105,7 @@ final class SmtpSession {
     }
   }
 
-  private Receipt exchange(AlertMessage alert) throws DeliveryException {
+  private Receipt exchange(MailTransaction transaction) throws DeliveryException {
     try {
       connection.open();
     } catch (UnknownHostException e) {
@@ -103,10 +127,7 @@ final class SmtpSession {
           && !client.supportsExtension("AUTH=LOGIN")) {
         throw noLoginOffered();
       }
-      MimeMessage message = message(session, alert);
-      client.sendMessage(message, message.getAllRecipients());
-      return Receipt.of(
-          "accepted by " + server.address() + ": " + quote(client.getLastServerResponse()));
+      return transaction.run(session, client);
     } catch (MessagingException | IOException e) {
       if (e instanceof SMTPSendFailedException partly && partly.getReturnCode() / 100 == 2) {
         return Receipt.incomplete(refusedAddresses(e).why());
@@ -281,6 +302,25 @@ final class SmtpSession {
         throws MessagingException {
       return super.protocolConnect(
           server.host(), server.port(), mail.user().orElse(null), password.orElse(null));
+    }
+
+    /** Fails with the same exceptions as the library's own commands. */
+    void offerEnvelope() throws MessagingException {
+      String from = "MAIL FROM:<" + mail.sender() + ">";
+      int code = simpleCommand(from);
+      if (code / 100 != 2) {
+        throw new SMTPSendFailedException(
+            from, code, getLastServerResponse(), null, null, null, null);
+      }
+      for (String recipient : mail.to()) {
+        String to = "RCPT TO:<" + recipient + ">";
+        code = simpleCommand(to);
+        if (code / 100 != 2) {
+          throw new SMTPAddressFailedException(
+              address(recipient), to, code, getLastServerResponse());
+        }
+      }
+      var _ = simpleCommand("RSET");
     }
 
     void quit() {

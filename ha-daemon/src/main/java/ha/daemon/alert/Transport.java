@@ -14,6 +14,12 @@ interface Transport {
   Receipt deliver(AlertMessage message, Duration timeout)
       throws DeliveryException, InterruptedException;
 
+  /**
+   * Follows the path of a message as far as possible without sending one. A webhook or an agent has
+   * no such test.
+   */
+  default void verify(Duration timeout) throws DeliveryException, InterruptedException {}
+
   /** False if these alerts have to be split over several messages. */
   default boolean fits(AlertMessage message) {
     return true;

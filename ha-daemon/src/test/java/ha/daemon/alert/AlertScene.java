@@ -66,6 +66,12 @@ final class AlertScene implements AutoCloseable {
   /** The result of an accepted message. */
   volatile Receipt receipt = Receipt.ACCEPTED;
 
+  /** Whether the recipient refuses a verification. */
+  volatile boolean refusesLogin;
+
+  /** The time of the latest rehearsal. */
+  Instant rehearsal = Instant.EPOCH;
+
   /** Also send through the transport that the configuration names. */
   volatile boolean realTransport;
 
@@ -218,6 +224,7 @@ final class AlertScene implements AutoCloseable {
                     nodes.firstKey().equals(self),
                     problems,
                     down));
+        node.getValue().verifyRecipients(rehearsal);
         for (Thread thread = threads.poll(); thread != null; thread = threads.poll()) {
           thread.join();
         }
@@ -286,6 +293,13 @@ final class AlertScene implements AutoCloseable {
       }
       taken.add(message);
       return receipt;
+    }
+
+    @Override
+    public void verify(Duration timeout) throws DeliveryException {
+      if (refusesLogin) {
+        throw DeliveryException.unreached("rejected the login");
+      }
     }
 
     @Override

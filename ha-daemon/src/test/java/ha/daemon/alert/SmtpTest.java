@@ -58,6 +58,10 @@ class SmtpTest {
   }
 
   private Receipt send(Port port, MailTls tls) throws Exception {
+    return transport(port, tls).deliver(message(), LONG);
+  }
+
+  private Smtp transport(Port port, MailTls tls) throws Exception {
     PrivateFiles.replace(directory.resolve("password"), password.orElse(""));
     String address = exim.address(port).replace("localhost", host);
     AlertDefinition.BySmtp mail =
@@ -68,7 +72,7 @@ class SmtpTest {
             password.map(_ -> EximServer.USER),
             password.map(_ -> "password"),
             ca.map(Path::toString));
-    return new Smtp(mail, directory).deliver(message(), LONG);
+    return new Smtp(mail, directory);
   }
 
   private Receipt send(Port port) throws Exception {
@@ -112,6 +116,25 @@ class SmtpTest {
     assertThat(failure(port)).contains("untrusted certificate", "other.pem", "'ca-file'");
     ca = Optional.empty();
     assertThat(failure(port)).contains("untrusted certificate");
+  }
+
+  private String verificationFailure() {
+    return catchThrowableOfType(
+            DeliveryException.class,
+            () -> transport(Port.SUBMISSION, MailTls.STARTTLS).verify(LONG))
+        .why();
+  }
+
+  @Test
+  void aVerificationFindsEachRefusalWithoutAMessage() throws Exception {
+    transport(Port.SUBMISSION, MailTls.STARTTLS).verify(LONG);
+    to = List.of("ops@example.test", "unknown@example.test");
+    assertThat(verificationFailure()).contains("refused the recipient unknown@example.test: 550");
+    password = Optional.of("canary-wrong");
+    assertThat(verificationFailure()).contains("rejected the login").doesNotContain("canary");
+    password = Optional.empty();
+    assertThat(verificationFailure()).contains("550 authentication required");
+    assertThat(exim.count()).isZero();
   }
 
   @Test
