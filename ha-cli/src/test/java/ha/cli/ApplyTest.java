@@ -348,7 +348,7 @@ class ApplyTest extends CommandTest {
 
     assertThat(text.out())
         .endsWith("✖ a failure is predicted, so nothing was changed: web cannot run on bob\n");
-    assertThat(text.code()).isEqualTo(ExitCode.OK);
+    assertThat(text.code()).isEqualTo(ExitCode.FAILED);
     assertThat(json.out()).containsPattern("\"failures\" ?: \\[\\s*\"web cannot run on bob\"");
     assertThat(json.code()).isEqualTo(ExitCode.FAILED);
     assertThat(run().hactl("apply", "--strict", file()).code()).isEqualTo(ExitCode.FAILED);

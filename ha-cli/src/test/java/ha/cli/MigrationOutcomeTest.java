@@ -55,13 +55,13 @@ class MigrationOutcomeTest extends CommandTest {
   }
 
   @Test
-  void aScriptContinuesAfterAStandbyThatHasRestartedAVm() {
+  void aScriptStopsAfterAStandbyThatHasRestartedAVm() {
     requestCauses("migrate", "web", Outage.Cause.NODE_LOST);
 
     Run run = run().width(200).hactl("standby", "alice", "--yes");
 
-    assertThat(run.out()).contains("warning: web was restarted on bob");
-    assertThat(run.code()).isEqualTo(ExitCode.OK);
+    assertThat(run.out()).contains("✖ web was restarted on bob");
+    assertThat(run.code()).isEqualTo(ExitCode.FAILED);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static ha.cli.SampleVerdicts.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ClusterProtection;
+import ha.api.FailoverReadiness;
 import ha.api.VerdictAnswer;
 import ha.api.VerdictCode;
 import ha.api.VerdictQuestion;
@@ -73,6 +74,38 @@ class ProtectionStatusTest extends CommandTest {
     Golden.check("status-protection", section("status"));
     Golden.check("status-protection-wide", section("status --node bob -o wide"));
     assertThat(run().hactl("status", "--problems").code()).isZero();
+  }
+
+  @Test
+  void aRestoreThatIsANoFailsTheCheckForProblems() {
+    VerdictAnswer no =
+        answer(
+            VerdictQuestion.RESTORE,
+            VerdictResult.NO,
+            VerdictCode.VM_NOT_BACKED_UP.reason("no backup exists yet"));
+    verdictIs(List.of(SampleVerdicts.vm("web", Samples.ALICE, no)));
+
+    Run text = run().hactl("status", "--problems");
+
+    assertThat(text.code()).isEqualTo(ExitCode.CONDITION_FALSE);
+    assertThat(text.out())
+        .contains("▲ 1 VM cannot be restored", "web cannot be restored: no backup exists yet");
+    assertThat(run().hactl("status", "--problems", "-o", "json").out())
+        .contains("vm-not-backed-up");
+    assertThat(run().hactl("status").code()).isZero();
+  }
+
+  @Test
+  void aFailoverAtRiskIsNotHealthy() {
+    var risk = FailoverReadiness.of(List.of()).limitedBy(FailoverReadiness.Survival.AT_RISK, "x");
+    clusterIs(
+        Samples.healthy()
+            .withVerdict(Optional.of(risk), new ClusterProtection(List.of(), List.of())));
+
+    Run text = run().hactl("status", "--problems");
+
+    assertThat(text.code()).isEqualTo(ExitCode.CONDITION_FALSE);
+    assertThat(text.out()).contains("▲ failover at risk").doesNotContain("healthy");
   }
 
   @Test

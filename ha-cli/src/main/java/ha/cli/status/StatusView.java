@@ -7,6 +7,7 @@ import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.DoctorFinding;
 import ha.api.FailoverReadiness;
 import ha.api.ResourceStatus;
+import ha.api.StatusProblem;
 import ha.api.VerdictCode;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
@@ -48,7 +49,9 @@ public final class StatusView {
 
   /** Puts everything on {@code page}. */
   public void onto(Page page) {
-    problemsOnto(page);
+    header(page);
+    servicesDown(page);
+    new ProblemsView(shown, zone).onto(page);
     new NodesView(shown, wide).onto(page);
     new HardwareView(shown, part || wide).onto(page);
     new ResourcesView(shown, part, wide).onto(page);
@@ -70,11 +73,17 @@ public final class StatusView {
         status.servers());
   }
 
-  /** Puts the header and the problems on {@code page}. */
+  /** Puts the header, the problems and the faults of the verdict on {@code page}. */
   public void problemsOnto(Page page) {
     header(page);
     servicesDown(page);
-    new ProblemsView(shown, zone).onto(page);
+    ProblemsView view = new ProblemsView(shown, zone);
+    view.onto(page);
+    List<StatusProblem> faults = VerdictProblems.of(shown);
+    if (!faults.isEmpty()) {
+      page.heading("Protection");
+      faults.forEach(fault -> view.show(page, fault));
+    }
   }
 
   private void servicesDown(Page page) {
@@ -191,9 +200,16 @@ public final class StatusView {
     if (warnings > 0) {
       return Line.of(Tone.WARNING, "▲ " + Phrases.counted(warnings, "warning"));
     }
-    return status.settled() && status.down().isEmpty()
+    if (!status.settled() || !status.down().isEmpty()) {
+      return Line.of(Tone.WARNING, "◐ working");
+    }
+    if (VerdictProblems.isFailoverAtRisk(status)) {
+      return Line.of(Tone.WARNING, "▲ failover at risk");
+    }
+    int unrestorable = VerdictProblems.of(status).size();
+    return unrestorable == 0
         ? Line.of(Tone.GOOD, "✔ healthy")
-        : Line.of(Tone.WARNING, "◐ working");
+        : Line.of(Tone.WARNING, "▲ " + Phrases.counted(unrestorable, "VM") + " cannot be restored");
   }
 
   private static Line quorum(QuorumStatus quorum) {

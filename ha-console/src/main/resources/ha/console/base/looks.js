@@ -23,6 +23,8 @@ export function clusterLook(status) {
       "doubtful",
       `Running without ${away.length > 2 ? counted(away.length, "node") : away.join(" and ")}`,
     );
+  if (status.settled && status.failover?.verdict === "AT_RISK")
+    return look("doubtful", "Failover at risk");
   if (status.settled && nextSteps(status).length) return look("next", "Setup is not finished");
   return status.settled ? look("ok", "Healthy") : look("busy", "Working");
 }

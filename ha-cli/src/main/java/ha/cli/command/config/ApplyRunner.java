@@ -186,7 +186,7 @@ final class ApplyRunner {
       String last =
           "a failure is predicted, so nothing was changed: " + String.join("; ", failures);
       context.show(dry, page -> show(page, file, dry).add(Line.BAD.plus(last)));
-      return preview.strict() ? ExitCode.FAILED : ExitCode.OK;
+      return ExitCode.FAILED;
     }
     if (preview.dryRun() || !dry.valid() || dry.diff().isEmpty()) {
       return endHere(file, dry);

@@ -6,18 +6,21 @@ import ha.api.Endpoints;
 import ha.api.ProgressPage;
 import ha.api.Queries;
 import ha.api.Reply;
+import ha.api.StatusProblem;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.command.support.SimilarNames;
 import ha.cli.status.StatusLookup;
 import ha.cli.status.StatusView;
+import ha.cli.status.VerdictProblems;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.json.Json;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -60,7 +63,7 @@ public final class StatusCommand implements Callable<Integer> {
             "Show the cluster status: services that are down, problems, nodes, VMs and other"
                 + " resources.",
             "Exits with 4 if there is no quorum. With --problems, exits with 3 if there are"
-                + " problems.");
+                + " problems, if the failover is at risk, or if a VM cannot be restored.");
     return spec.addOption(watch).addOption(node).addOption(problems);
   }
 
@@ -87,15 +90,17 @@ public final class StatusCommand implements Callable<Integer> {
 
   private int show(ClusterStatus status) {
     ClusterStatus part = filtered(status);
+    List<StatusProblem> found = new ArrayList<>(part.problems());
+    found.addAll(VerdictProblems.of(part));
     if (context.json()) {
-      context.printJson(given(problems) ? part.problems() : part);
+      context.printJson(given(problems) ? found : part);
     } else {
       context.print(page(status));
     }
     if (!status.quorum().held()) {
       return ExitCode.NO_QUORUM;
     }
-    return given(problems) && !part.problems().isEmpty() ? ExitCode.CONDITION_FALSE : ExitCode.OK;
+    return given(problems) && !found.isEmpty() ? ExitCode.CONDITION_FALSE : ExitCode.OK;
   }
 
   private Page page(ClusterStatus status) {

@@ -38,12 +38,8 @@ public record ExpectedMigrations(Optional<MigrationBaseline> baseline) {
     }
   }
 
-  /**
-   * Reports the resources that were stopped in the meantime.
-   *
-   * @param required false if the request has another goal, which a restart also achieves
-   */
-  Verdict check(Verdict verdict, Session session, boolean required) {
+  /** Fails if a resource was stopped in the meantime, even if the request has reached its goal. */
+  Verdict check(Verdict verdict, Session session) {
     Optional<MigrationResult> result =
         baseline
             .map(before -> session.ask(Endpoints.CHECK_MIGRATIONS, before))
@@ -52,8 +48,6 @@ public record ExpectedMigrations(Optional<MigrationBaseline> baseline) {
       return verdict;
     }
     String text = String.join("; ", result.get().interruptions());
-    return verdict.ok() && result.get().resumed() && !required
-        ? new Verdict(true, verdict.text() + "; warning: " + text)
-        : new Verdict(false, verdict.ok() ? text : text + "; " + verdict.text(), verdict.causes());
+    return new Verdict(false, text + "; " + verdict.text(), verdict.causes());
   }
 }

@@ -142,7 +142,7 @@ public final class RequestRunner {
     return follow(
         accepted.cursor(),
         accepted.text(),
-        verdict -> migrations.check(verdict, session, order instanceof Order.MigrateOrder),
+        verdict -> migrations.check(verdict, session),
         test,
         ResourceResult.of(session, order, test));
   }
@@ -156,11 +156,7 @@ public final class RequestRunner {
   public int follow(
       String cursor, String accepted, ExpectedMigrations migrations, Verdict.Test test) {
     return follow(
-        cursor,
-        accepted,
-        verdict -> migrations.check(verdict, session, false),
-        test,
-        Optional.empty());
+        cursor, accepted, verdict -> migrations.check(verdict, session), test, Optional.empty());
   }
 
   private int follow(
