@@ -300,7 +300,7 @@
                   <name>rpmlib(RichDependencies)</name><version>4.12.0-1</version><lessOrEqual/><flags>RPMLIB</flags>
                 </require>
               </requires>
-              <recommends><recommend>curl</recommend><recommend>logrotate</recommend><recommend>socat</recommend></recommends>
+              <recommends><recommend>curl</recommend><recommend>logrotate</recommend><recommend>nftables</recommend><recommend>socat</recommend></recommends>
               <conflicts><conflict>ha-runtime lt ${packages.rpm-version}-${packages.rpm-release}</conflict></conflicts>
               <entries>
                 <entry>

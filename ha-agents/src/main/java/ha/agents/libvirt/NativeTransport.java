@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record NativeTransport(InetAddress target) {
   /** The default range in libvirt's qemu.conf. Each migration takes the first free port. */
-  private static final int FIRST_PORT = 49_152;
+  public static final int FIRST_PORT = 49_152;
 
   public static final int LAST_PORT = 49_215;
 

@@ -5,6 +5,7 @@ import ha.fencing.FenceTopology;
 import ha.fencing.disk.DiskDeviceFactory;
 import ha.fencing.disk.DiskRuntime;
 import ha.fencing.disk.DiskSlotPoller;
+import ha.fencing.disk.FenceSignatures;
 import ha.model.Incarnation;
 import ha.model.NfsShare;
 import ha.model.NodeName;
@@ -25,12 +26,14 @@ import java.util.TreeMap;
 public final class FenceDisks {
   private final NodeName self;
   private final Incarnation first;
+  private final DiskRuntime runtime;
   private final TreeMap<Path, DiskSlotPoller> watches = new TreeMap<>();
 
   /**
    * @param first the incarnation that this daemon started with
    */
-  public FenceDisks(NodeName self, Incarnation first) {
+  public FenceDisks(NodeName self, Incarnation first, FenceSignatures signatures) {
+    this.runtime = DiskRuntime.system(signatures);
     this.self = self;
     this.first = first;
   }
@@ -55,8 +58,7 @@ public final class FenceDisks {
         });
     wanted.forEach((path, device) ->
         watches.computeIfAbsent(
-            path,
-            p -> new DiskSlotPoller(DiskRuntime.system(), p, self, first, () -> mount(device))));
+            path, p -> new DiskSlotPoller(runtime, p, self, first, () -> mount(device))));
   }
 
   private static void mount(FenceDeviceDefinition device) throws IOException, InterruptedException {

@@ -37,7 +37,8 @@ import java.util.function.BooleanSupplier;
  * </ul>
  *
  * <p>The node is therefore reset after the sum of the loss timeout, the lease, the watchdog timeout
- * and a margin.
+ * and a margin. A message whose signature the node does not accept makes its slot unreadable, so
+ * this also holds if the two nodes disagree about their keys.
  */
 final class DiskDevice implements FenceDevice {
   private static final Duration IO = Duration.ofSeconds(10);
@@ -179,7 +180,8 @@ final class DiskDevice implements FenceDevice {
           target.incarnation(),
           self.value(),
           runtime.now(),
-          "fenced by the cluster");
+          "fenced by the cluster",
+          signature(target));
     } catch (IOException e) {
       return ownMessage(disk, target).orElseThrow(() -> e);
     }
@@ -194,7 +196,12 @@ final class DiskDevice implements FenceDevice {
         .filter(message ->
             message.kind() == DiskMessage.Kind.RESET
                 && message.incarnation().equals(target.incarnation())
-                && message.from().equals(self.value()));
+                && message.from().equals(self.value())
+                && message.signature().equals(signature(target)));
+  }
+
+  private Optional<String> signature(Target target) {
+    return runtime.signatures().sign(self, target.node(), target.incarnation());
   }
 
   private DiskMessage readMessage(Target target, Deadline deadline)

@@ -22,8 +22,9 @@ import java.util.Optional;
 public record DiskDeviceFactory(
     NodeName self, Incarnation first, Duration lease, DiskRuntime runtime)
     implements DeviceFactory {
+  /** Only for validating a configuration, because its devices cannot sign messages. */
   public DiskDeviceFactory(NodeName self, Incarnation first, Duration lease) {
-    this(self, first, lease, DiskRuntime.system());
+    this(self, first, lease, DiskRuntime.system(FenceSignatures.NONE));
   }
 
   @Override

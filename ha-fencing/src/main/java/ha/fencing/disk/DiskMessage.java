@@ -3,6 +3,7 @@ package ha.fencing.disk;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The message in a node's slot.
@@ -10,6 +11,7 @@ import java.time.Instant;
  * @param sequence increases with each message in the slot
  * @param incarnation the target incarnation
  * @param from the author: a node name or {@code user@node}
+ * @param signature see {@link FenceSignatures}
  */
 public record DiskMessage(
     long sequence,
@@ -18,7 +20,8 @@ public record DiskMessage(
     Incarnation incarnation,
     String from,
     Instant at,
-    String reason) {
+    String reason,
+    Optional<String> signature) {
   /** The requested action. */
   public enum Kind {
     /** No action. */

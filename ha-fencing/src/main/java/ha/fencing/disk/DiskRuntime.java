@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 
-/** The files, clocks and threads that disk fencing uses. The simulator replaces them. */
+/** The files, clocks, threads and keys that disk fencing uses. The simulator replaces them. */
 public interface DiskRuntime {
-  static DiskRuntime system() {
-    return new SystemDiskRuntime();
+  static DiskRuntime system(FenceSignatures signatures) {
+    return new SystemDiskRuntime(signatures);
   }
 
   /** Code that may block. */
@@ -20,6 +20,8 @@ public interface DiskRuntime {
   }
 
   BlockFile open(Path path, BlockFile.OpenMode mode) throws IOException;
+
+  FenceSignatures signatures();
 
   /** The monotonic clock. */
   long nanoTime();

@@ -5,6 +5,7 @@ import ha.fencing.disk.BlockFile.OpenMode;
 import ha.fencing.watchdog.RealTimePriority;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.Shell;
 import ha.model.ledger.FenceDiskAccess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -122,6 +123,7 @@ public final class DiskSlotPoller implements AutoCloseable {
         long from = runtime.nanoTime();
         DiskMessage message = disk.message(self);
         if (message.isFor(first) && order.isEmpty()) {
+          requireSigned(message);
           order = Optional.of(message);
         }
         disk.requireSameFile();
@@ -133,6 +135,15 @@ public final class DiskSlotPoller implements AutoCloseable {
         LOG.warn("the fence disk cannot be used: {}", e.getMessage());
         told = true;
       }
+    }
+  }
+
+  /** The sender may count this node as reset, so the slot must not count as readable. */
+  private void requireSigned(DiskMessage message) throws UnusableDiskException {
+    if (!runtime.signatures().accepts(message)) {
+      throw new UnusableDiskException(
+          "the slot of %s on %s has a fence message that no known server has signed; check who can write to the disk, and run hactl fence disk clear %s %s"
+              .formatted(self, path, Shell.word(path), self));
     }
   }
 

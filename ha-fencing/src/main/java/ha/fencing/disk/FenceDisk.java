@@ -38,7 +38,7 @@ public final class FenceDisk implements AutoCloseable {
    * @throws UnusableDiskException if the disk is missing or not initialized
    */
   public static FenceDisk open(Path path) throws IOException {
-    return open(DiskRuntime.system(), path, OpenMode.READ_WRITE);
+    return open(DiskRuntime.system(FenceSignatures.NONE), path, OpenMode.READ_WRITE);
   }
 
   static FenceDisk open(DiskRuntime runtime, Path path, OpenMode mode) throws IOException {
@@ -100,7 +100,14 @@ public final class FenceDisk implements AutoCloseable {
       blocks.write(
           messageBlock(slot),
           new DiskMessage(
-              1, node, DiskMessage.Kind.CLEAR, Incarnation.UNKNOWN, "", now, "prepared"));
+              1,
+              node,
+              DiskMessage.Kind.CLEAR,
+              Incarnation.UNKNOWN,
+              "",
+              now,
+              "prepared",
+              Optional.empty()));
       blocks.write(
           presenceBlock(slot),
           new DiskPresence(node, Incarnation.UNKNOWN, Incarnation.UNKNOWN, Duration.ZERO, now));
@@ -174,7 +181,7 @@ public final class FenceDisk implements AutoCloseable {
         .filter(p -> p.node().equals(node) && !p.life().equals(Incarnation.UNKNOWN));
   }
 
-  /** Overwrites the node's message, and verifies it by reading it back. */
+  /** Writes a message without a signature, which resets no node of a current cluster. */
   public DiskMessage send(
       NodeName to,
       DiskMessage.Kind kind,
@@ -183,10 +190,23 @@ public final class FenceDisk implements AutoCloseable {
       Instant at,
       String reason)
       throws IOException {
+    return send(to, kind, incarnation, from, at, reason, Optional.empty());
+  }
+
+  /** Overwrites the node's message, and verifies it by reading it back. */
+  DiskMessage send(
+      NodeName to,
+      DiskMessage.Kind kind,
+      Incarnation incarnation,
+      String from,
+      Instant at,
+      String reason,
+      Optional<String> signature)
+      throws IOException {
     int block = messageBlock(slot(to));
     long before = blocks.read(block, DiskMessage.class).map(DiskMessage::sequence).orElse(0L);
     DiskMessage message =
-        new DiskMessage(before + 1, to, kind, incarnation, from, at, shortened(reason));
+        new DiskMessage(before + 1, to, kind, incarnation, from, at, shortened(reason), signature);
     blocks.write(block, message);
     if (!message(to).equals(message)) {
       throw new UnusableDiskException(path + " did not return the data that was just written");

@@ -12,6 +12,17 @@ import java.util.concurrent.TimeoutException;
 
 /** Real files, clocks and threads. */
 class SystemDiskRuntime implements DiskRuntime {
+  private final FenceSignatures signatures;
+
+  SystemDiskRuntime(FenceSignatures signatures) {
+    this.signatures = signatures;
+  }
+
+  @Override
+  public FenceSignatures signatures() {
+    return signatures;
+  }
+
   @Override
   public BlockFile open(Path path, BlockFile.OpenMode mode) throws IOException {
     return DiskBlocks.open(path, mode);

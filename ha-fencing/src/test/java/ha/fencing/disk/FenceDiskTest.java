@@ -14,7 +14,10 @@ import ha.fencing.device.Target;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.Sha256;
+import ha.model.json.Json;
 import ha.model.ledger.FenceDiskAccess;
+import ha.model.secret.PairTags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -27,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -59,14 +63,36 @@ final class FenceDiskTest {
     device = device(ALICE);
   }
 
+  private static FenceSignatures keys(NodeName self, String key, boolean required) {
+    return new FenceSignatures(
+        (peer, text) ->
+            Optional.of(Sha256.hex(key + Stream.of(self, peer).sorted().toList() + text)),
+        () -> required);
+  }
+
+  private static DiskRuntime runtime(NodeName self) {
+    return DiskRuntime.system(keys(self, "key", true));
+  }
+
+  private static DiskMessage sendSigned(
+      FenceDisk disk, NodeName from, NodeName to, Incarnation incarnation) throws IOException {
+    return disk.send(
+        to,
+        DiskMessage.Kind.RESET,
+        incarnation,
+        from.value(),
+        AT,
+        "test",
+        runtime(from).signatures().sign(from, to, incarnation));
+  }
+
   private FenceDevice device(NodeName self) {
     return new DiskDevice(
-        DiskRuntime.system(), new DeviceId("shared"), path, self, new Incarnation(3), MARGIN);
+        runtime(self), new DeviceId("shared"), path, self, new Incarnation(3), MARGIN);
   }
 
   private DiskSlotPoller bobWatches() {
-    DiskSlotPoller poller =
-        new DiskSlotPoller(DiskRuntime.system(), path, BOB, INCARNATION, () -> {});
+    DiskSlotPoller poller = new DiskSlotPoller(runtime(BOB), path, BOB, INCARNATION, () -> {});
     poller.promise(INCARNATION, COUNTDOWN);
     await().until(() -> device.monitor(TARGET, Deadline.after(LONG)).success());
     return poller;
@@ -256,12 +282,84 @@ final class FenceDiskTest {
     nas.timesOut = true;
     try (DiskSlotPoller _ = bobWatches();
         FenceDisk disk = FenceDisk.open(path)) {
-      DiskMessage late = disk.send(BOB, DiskMessage.Kind.RESET, INCARNATION, "alice", AT, "late");
+      DiskMessage late = sendSigned(disk, ALICE, BOB, INCARNATION);
 
       assertThat(deviceOn(nas).off(TARGET, Deadline.after(LONG)).off()).isTrue();
 
       assertThat(disk.message(BOB)).isEqualTo(late);
     }
+  }
+
+  /** Bob has rebooted since the first fence, and ignores its message. */
+  @Test
+  void secondFenceWritesANewMessage() throws IOException {
+    try (FenceDisk disk = FenceDisk.open(path)) {
+      disk.send(BOB, DiskMessage.Kind.RESET, FORMER, "alice", AT, "first fence");
+    }
+    DiskRuntime withoutKey = DiskRuntime.system(new FenceSignatures(PairTags.NONE, () -> false));
+    try (var bob = new DiskSlotPoller(withoutKey, path, BOB, INCARNATION, () -> {})) {
+      bob.promise(INCARNATION, COUNTDOWN);
+      await().until(() -> device.monitor(TARGET, Deadline.after(LONG)).success());
+
+      assertThat(deviceOn(withoutKey).off(TARGET, Deadline.after(LONG)).off()).isTrue();
+
+      await().until(() -> bob.resetMessage().isPresent());
+    }
+  }
+
+  @Test
+  void unsignedMessageResetsNobodyAndIsReplacedByARealFence() throws IOException {
+    try (DiskSlotPoller bob = bobWatches();
+        FenceDisk disk = FenceDisk.open(path)) {
+      disk.send(BOB, DiskMessage.Kind.RESET, INCARNATION, "alice", AT, "unsigned");
+      await().atMost(LONG).until(() -> !bob.readable());
+      assertThat(bob.resetMessage()).isEmpty();
+
+      assertThat(offUntilWritten().off()).isFalse();
+
+      await().until(() -> bob.resetMessage().isPresent());
+    }
+  }
+
+  @Test
+  void signatureFitsOnlyItsKeySenderTargetAndIncarnation() {
+    FenceSignatures bob = keys(BOB, "key", true);
+    Optional<String> right = keys(ALICE, "key", true).sign(ALICE, BOB, INCARNATION);
+
+    assertThat(bob.accepts(reset("alice", INCARNATION, right))).isTrue();
+    assertThat(
+            List.of(
+                reset("alice", new Incarnation(8), right),
+                reset("carol", INCARNATION, right),
+                reset("root@alice", INCARNATION, right),
+                reset("", INCARNATION, right),
+                reset("alice", INCARNATION, Optional.empty()),
+                reset("alice", INCARNATION, bob.sign(BOB, ALICE, INCARNATION)),
+                reset(
+                    "alice",
+                    INCARNATION,
+                    keys(ALICE, "other", true).sign(ALICE, BOB, INCARNATION))))
+        .noneMatch(bob::accepts);
+    assertThat(FenceSignatures.NONE.accepts(reset("alice", INCARNATION, Optional.empty())))
+        .isFalse();
+  }
+
+  @Test
+  void messageOfThePreviousReleaseCountsUntilTheUpgradeEnds() {
+    DiskMessage old =
+        Json.read(
+            """
+            {"sequence":2,"node":"bob","kind":"RESET","incarnation":7,"from":"alice",
+             "at":"2026-01-01T00:00:00Z","reason":"fenced by the cluster"}
+            """,
+            DiskMessage.class);
+
+    assertThat(keys(BOB, "key", false).accepts(old)).isTrue();
+    assertThat(keys(BOB, "key", true).accepts(old)).isFalse();
+  }
+
+  private static DiskMessage reset(String from, Incarnation target, Optional<String> signature) {
+    return new DiskMessage(2, BOB, DiskMessage.Kind.RESET, target, from, AT, "", signature);
   }
 
   private FenceDevice deviceOn(DiskRuntime runtime) {
@@ -272,6 +370,10 @@ final class FenceDiskTest {
   private static final class FaultyDisk extends SystemDiskRuntime {
     volatile boolean refusesWrites;
     volatile boolean timesOut;
+
+    FaultyDisk() {
+      super(keys(ALICE, "key", true));
+    }
 
     @Override
     public BlockFile open(Path path, BlockFile.OpenMode mode) throws IOException {
@@ -324,7 +426,7 @@ final class FenceDiskTest {
 
   private void send(NodeName to, Incarnation incarnation) throws IOException {
     try (FenceDisk disk = FenceDisk.open(path)) {
-      disk.send(to, DiskMessage.Kind.RESET, incarnation, "carol", AT, "test");
+      sendSigned(disk, new NodeName("carol"), to, incarnation);
     }
   }
 
@@ -341,12 +443,12 @@ final class FenceDiskTest {
 
   @Test
   void aNodeReadsTheCopyThatHasReplacedItsFile() throws IOException {
-    try (var poller = new DiskSlotPoller(DiskRuntime.system(), path, BOB, INCARNATION, () -> {})) {
+    try (var poller = new DiskSlotPoller(runtime(BOB), path, BOB, INCARNATION, () -> {})) {
       await().until(poller::readable);
       Path copy = Files.copy(path, path.resolveSibling("copy"));
       Files.move(copy, path, StandardCopyOption.ATOMIC_MOVE);
       try (FenceDisk restored = FenceDisk.open(path)) {
-        restored.send(BOB, DiskMessage.Kind.RESET, INCARNATION, "alice", AT, "test");
+        sendSigned(restored, ALICE, BOB, INCARNATION);
       }
       await().atMost(Duration.ofMinutes(1)).until(() -> poller.resetMessage().isPresent());
     }

@@ -1,5 +1,6 @@
 package ha.agents.command;
 
+import ha.model.secret.ReplicaSecret;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -15,10 +16,19 @@ public sealed interface CommandOutcome {
   }
 
   /** The program exited with an exit code. */
-  record Exited(int code, String output, Duration took) implements CommandOutcome {}
+  record Exited(int code, String output, Duration took) implements CommandOutcome {
+    /** The output of a failure goes into messages. That of a success is only parsed. */
+    public Exited {
+      output = code == 0 ? output : ReplicaSecret.masked(output);
+    }
+  }
 
   /** The program was killed by a signal that we did not send. */
-  record Signalled(int signal, String output) implements CommandOutcome {}
+  record Signalled(int signal, String output) implements CommandOutcome {
+    public Signalled {
+      output = ReplicaSecret.masked(output);
+    }
+  }
 
   /**
    * The program and its children were killed at the deadline.
@@ -29,6 +39,7 @@ public sealed interface CommandOutcome {
   record Expired(String output, List<String> running, List<String> survivors)
       implements CommandOutcome {
     public Expired {
+      output = ReplicaSecret.masked(output);
       running = List.copyOf(running);
       survivors = List.copyOf(survivors);
     }

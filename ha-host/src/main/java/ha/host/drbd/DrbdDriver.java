@@ -5,6 +5,7 @@ import static ha.host.ToolText.concat;
 import ha.host.ToolQuery;
 import ha.host.ToolText;
 import ha.host.drbd.DrbdOptions.DrbdEndpoints;
+import ha.model.secret.ReplicaSecret;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -186,6 +187,15 @@ public final class DrbdDriver {
         concat(withoutPeer ? admin("--", "--assume-peer-has-space") : admin("--"), options),
         "resize",
         target);
+  }
+
+  /** Unlike "adjust", this command takes no option from the file, and changes nothing else. */
+  public static List<String> setSecret(String resource, ReplicaSecret secret) {
+    return admin(
+        "net-options",
+        "--cram-hmac-alg=" + ReplicaSecret.ALGORITHM,
+        "--shared-secret=" + secret.value(),
+        resource);
   }
 
   // ---- commands that need no configuration file

@@ -1,6 +1,7 @@
 package ha.host.drbd;
 
 import ha.host.ToolText;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,6 +22,23 @@ public record DrbdDump(String text) {
   private static final Pattern PROTOCOL = Pattern.compile("(?m)^\\s*protocol\\s+(\\w)\\s*;");
   private static final Pattern HANDLER =
       Pattern.compile("(?m)^\\s*fence-peer\\s(?:[^;]*[\\s\"])?(/[^\\s\";]*had-fence-peer)");
+
+  private static final Pattern SECTION = Pattern.compile("(?m)^(?=resource\\s)");
+  private static final Pattern ADDRESS =
+      Pattern.compile("\\baddress\\s+(?:ipv[46]\\s+)?\\[?([0-9a-fA-F.:]+)]?:([0-9]{1,5})\\s*;");
+
+  /** A numeric address on which a replica listens. */
+  public record DrbdAddress(String host, int port) {}
+
+  /** The addresses of all hosts of a resource. */
+  public List<DrbdAddress> addresses(String resource) {
+    return SECTION
+        .splitAsStream(text)
+        .filter(section -> new DrbdDump(section).resources().anyMatch(resource::equals))
+        .flatMap(section -> ADDRESS.matcher(section).results())
+        .map(match -> new DrbdAddress(match.group(1), Integer.parseInt(match.group(2))))
+        .toList();
+  }
 
   /** The path of our fence-peer handler, if it is absolute. The resource overrides "common". */
   public Optional<String> fenceHandler() {

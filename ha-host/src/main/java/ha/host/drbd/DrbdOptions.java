@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** The kernel's settings of a resource, from {@code drbdsetup show}. */
 public record DrbdOptions(String text) {
   private static final Pattern ADDRESS = Pattern.compile("(?m)^\\s*address\\s+(ipv[46] \\S+);");
+  private static final Pattern NET = Pattern.compile("(?m)^\\s*net\\s*\\{");
   private static final Pattern TWO_PRIMARIES = Pattern.compile("allow-two-primaries\\s+yes");
 
   /** The two addresses that identify a connection in DRBD 8.4. */
@@ -27,6 +28,10 @@ public record DrbdOptions(String text) {
 
   public boolean allowsTwoPrimaries() {
     return TWO_PRIMARIES.matcher(text).find();
+  }
+
+  public boolean hasNetOptions() {
+    return NET.matcher(text).find();
   }
 
   /** The peer's address is shown first. */

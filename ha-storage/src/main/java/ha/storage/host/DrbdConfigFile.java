@@ -11,8 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The text of a managed volume's file in {@code /etc/drbd.d}. It has no shared secret, because
- * {@code drbdadm} would pass that to {@code drbdsetup} as an argument (safety rule S12).
+ * The text of a managed volume's file in {@code /etc/drbd.d}, apart from its {@link SecretLines}.
  */
 public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates rates) {
   public static final String HANDLER = "had-fence-peer";
@@ -147,10 +146,11 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
   }
 
   /**
-   * The file {@code old} with the current settings, or empty if a user has edited its settings. The
+   * The file with the current settings, or empty if a user has edited its settings. The secret,
    * handlers, disks and addresses are kept.
    */
-  Optional<String> updated(String old) {
+  Optional<String> updated(String file) {
+    String old = SecretLines.without(file);
     String expected =
         old.contains(CHECKSUM)
             ? withChecksum(old.substring(0, old.indexOf(CHECKSUM)))
@@ -161,7 +161,7 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
     String rest = old.substring(expected.length()).replace(section("options", NO_AUTO_PROMOTE), "");
     return SETTINGS_SECTION.matcher(SIZE_SECTION.matcher(rest).replaceAll("")).find()
         ? Optional.empty()
-        : Optional.of(currentSettings() + rest);
+        : Optional.of(SecretLines.keptFrom(file, currentSettings() + rest));
   }
 
   /**

@@ -105,7 +105,9 @@ public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Inte
     for (ManagedVolume disk : volume.disks()) {
       new UdevRules(disk).writeTo(host);
     }
-    host.write(path, text);
+    synchronized (host) {
+      host.write(path, SecretLines.replacing(host.read(path), text, host.secrets().of(volume)));
+    }
     try {
       admin(DrbdAction.CHECK_CONFIGURATION);
     } catch (IOException e) {

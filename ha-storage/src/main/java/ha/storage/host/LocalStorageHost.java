@@ -17,12 +17,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The node on which this process runs. */
-public record LocalStorageHost(Commands commands, String fenceHandler, HostView view)
+public record LocalStorageHost(
+    Commands commands, String fenceHandler, HostView view, ReplicaSecrets secrets)
     implements StorageHost {
   private static final int MAX_LISTED = 10_000;
 
   public LocalStorageHost(Commands commands, String fenceHandler) {
     this(commands, fenceHandler, new HostView(MonoClock.SYSTEM));
+  }
+
+  public LocalStorageHost(Commands commands, String fenceHandler, HostView view) {
+    this(commands, fenceHandler, view, ReplicaSecrets.NONE);
+  }
+
+  @Override
+  public StorageHost withSecrets(ReplicaSecrets source) {
+    return new LocalStorageHost(commands, fenceHandler, view, source);
   }
 
   @Override

@@ -21,6 +21,15 @@ public interface StorageHost extends CheckedHost {
     return false;
   }
 
+  default ReplicaSecrets secrets() {
+    return ReplicaSecrets.NONE;
+  }
+
+  /** This host with {@link #secrets}. A host whose replicas use no network ignores them. */
+  default StorageHost withSecrets(ReplicaSecrets secrets) {
+    return this;
+  }
+
   /** Opens an existing block device. */
   default DiskFile open(String device, boolean writable) throws IOException {
     return LocalDiskFile.open(device, writable);

@@ -1,6 +1,7 @@
 package ha.storage.simulated;
 
 import ha.host.drbd.DrbdDriver;
+import ha.model.secret.ReplicaSecret;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -41,6 +42,9 @@ public final class SimulatedDrbd implements SimulatedTool {
     boolean listens;
 
     boolean allowsTwoPrimaries;
+
+    /** Only a handshake compares it with the peer's. */
+    Optional<ReplicaSecret> secret = Optional.empty();
 
     /** Whether a Primary without its peer needs the permission of the fence-peer handler. */
     boolean fencing;

@@ -1,6 +1,7 @@
 package ha.storage.simulated;
 
 import ha.host.drbd.DrbdDriver;
+import ha.model.secret.ReplicaSecret;
 import ha.model.volume.ManagedVolume;
 import ha.storage.simulated.SimulatedDrbd.Metadata;
 import ha.storage.simulated.SimulatedDrbd.Minor;
@@ -76,7 +77,12 @@ public final class SimulatedDrbdSetup implements SimulatedTool {
       case "drbdsetup secondary" -> requireClosed(List.of(minor(call)));
       case "drbdsetup detach" -> minor(call).detach();
       case "drbdsetup del-minor" -> minor(call).resource.minors.values().remove(minor(call));
-      case "drbdadm connect" -> drbd.resource(call).listens = true;
+      case "drbdadm connect" -> listen(call.last());
+      case "drbdadm net-options" ->
+          drbd.resource(call).secret = ReplicaSecret.in(call.value("--shared-secret"));
+      case "drbdsetup show" -> {
+        return options(operands.get(1));
+      }
       case "drbdadm disconnect" -> drbd.resource(call).listens = false;
       default -> {
         return drbd.run(call);
@@ -100,7 +106,7 @@ public final class SimulatedDrbdSetup implements SimulatedTool {
     String self = host.read("/proc/sys/kernel/hostname").orElseThrow().strip();
     String section = drbd.configuration(name).split("\n  on " + self + " ", 2)[1];
     Resource resource = drbd.up(name);
-    resource.listens = true;
+    listen(name);
     for (MatchResult disk : DISK.matcher(section.split("\n  on ", 2)[0]).results().toList()) {
       int volume = disk.group(1) == null ? 0 : Integer.parseInt(disk.group(1));
       int number = Integer.parseInt(disk.group(2));
@@ -112,6 +118,35 @@ public final class SimulatedDrbdSetup implements SimulatedTool {
       if (minor.backing.isEmpty()) {
         attach(minor, disk.group(3));
       }
+    }
+  }
+
+  private void listen(String name) throws ToolFailure {
+    drbd.up(name).secret = secretInFile(name);
+    drbd.up(name).listens = true;
+  }
+
+  private Optional<ReplicaSecret> secretInFile(String name) throws ToolFailure {
+    return ReplicaSecret.in(drbd.configuration(name));
+  }
+
+  /** A StandAlone resource has no network options. */
+  private String options(String name) {
+    return Optional.ofNullable(drbd.resources.get(name))
+        .filter(resource -> resource.listens)
+        .map(resource -> resource.secret.map(ReplicaSecret::value).orElse(""))
+        .map(secret -> "net {\n  shared-secret \"" + secret + "\";\n}\n")
+        .orElse("");
+  }
+
+  /** A replica that cannot authenticate its peer becomes StandAlone. */
+  private static void authenticate(Resource one, Resource other) {
+    if (one.listens
+        && other.listens
+        && !(one.connected && other.connected)
+        && !one.secret.equals(other.secret)) {
+      one.listens = one.secret.isEmpty();
+      other.listens = other.secret.isEmpty();
     }
   }
 
@@ -155,6 +190,8 @@ public final class SimulatedDrbdSetup implements SimulatedTool {
   }
 
   private void link() {
+    drbd.resources.forEach((name, own) ->
+        Optional.ofNullable(peer.resources.get(name)).ifPresent(other -> authenticate(own, other)));
     link(drbd, peer);
     link(peer, drbd);
   }

@@ -3,6 +3,7 @@ package ha.storage.simulated;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.storage.host.DiskFile;
+import ha.storage.host.ReplicaSecrets;
 import ha.storage.host.StorageHost;
 import ha.storage.simulated.SimulatedTool.ToolFailure;
 import java.io.IOException;
@@ -49,6 +50,8 @@ public final class SimulatedHost implements StorageHost {
   public final SimulatedDrbd drbd = new SimulatedDrbd(files);
   public final SimulatedShell shell = new SimulatedShell(this::dispatch);
   public final Set<String> addresses = new TreeSet<>();
+
+  public volatile ReplicaSecrets secrets = ReplicaSecrets.NONE;
 
   private final Map<String, SimulatedTool> tools = new TreeMap<>();
   private final List<Interceptor> interceptors = new CopyOnWriteArrayList<>();
@@ -182,6 +185,11 @@ public final class SimulatedHost implements StorageHost {
   @Override
   public synchronized boolean hasProgram(String program) {
     return tools.containsKey(program) || program.equals(fenceHandler());
+  }
+
+  @Override
+  public ReplicaSecrets secrets() {
+    return secrets;
   }
 
   @Override

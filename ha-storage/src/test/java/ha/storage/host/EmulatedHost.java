@@ -37,6 +37,7 @@ public final class EmulatedHost implements StorageHost, AutoCloseable {
   private static final Duration MAX_BOOT_CPU = Duration.ofMinutes(3);
 
   public final NodeName name;
+  public volatile ReplicaSecrets secrets = ReplicaSecrets.NONE;
   public final List<String> commands = new CopyOnWriteArrayList<>();
   private final int number;
   private final Path directory;
@@ -193,6 +194,11 @@ public final class EmulatedHost implements StorageHost, AutoCloseable {
   public boolean hasProgram(String program) {
     return programs.computeIfAbsent(
         program, _ -> outputOf("command -v " + quoted(program)).isPresent());
+  }
+
+  @Override
+  public ReplicaSecrets secrets() {
+    return secrets;
   }
 
   @Override

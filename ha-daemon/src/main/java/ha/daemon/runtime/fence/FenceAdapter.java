@@ -30,6 +30,8 @@ import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.Target;
 import ha.fencing.disk.DiskDeviceFactory;
+import ha.fencing.disk.DiskRuntime;
+import ha.fencing.disk.FenceSignatures;
 import ha.fencing.ipmi.IpmiWarmUp;
 import ha.fencing.ipmi.MachineUuid;
 import ha.fencing.redfish.RedfishWarmUp;
@@ -91,6 +93,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   private volatile Incarnation unfencing = Incarnation.UNKNOWN;
   private volatile SortedMap<NodeName, CoreEffect.WatchdogInfo> watched = new TreeMap<>();
   private volatile Devices devices;
+  private volatile DiskRuntime disks = DiskRuntime.system(FenceSignatures.NONE);
   private volatile Map<DeviceId, BmcDevice> bmcs = Map.of();
   private volatile Supplier<MemberRole> cluster = () -> MemberRole.UNKNOWN;
 
@@ -284,7 +287,12 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   private DeviceFactories factories(Definitions definitions) {
     return DeviceFactories.load(
         new WatchdogDeviceFactory(this::resetWithin, ActiveTimeouts.longestLease(definitions)),
-        new DiskDeviceFactory(self, first, ActiveTimeouts.longestLease(definitions)));
+        new DiskDeviceFactory(self, first, ActiveTimeouts.longestLease(definitions), disks));
+  }
+
+  /** Call this before {@link #configure}. */
+  public void signWith(FenceSignatures signatures) {
+    disks = DiskRuntime.system(signatures);
   }
 
   /** Rebuilds the devices for a configuration. */

@@ -13,6 +13,7 @@ import ha.host.schedule.DaemonTasks;
 import ha.jobs.JobLocks;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.storage.host.PortFilter;
 import ha.storage.host.StorageHost;
 import ha.storage.host.VolumeReconciler;
 import ha.storage.plan.VolumeJobs;
@@ -33,7 +34,7 @@ record HostRepairs(
   private static final int MAX_LENGTH = 400;
 
   void schedule(StorageHost host, DaemonTasks tasks) {
-
+    new PortFilter(self, host, tasks, this::reportOpenPorts).schedule();
     new VolumeReconciler(
             self,
             host,
@@ -80,6 +81,17 @@ record HostRepairs(
                     "cannot restore the files of " + cause,
                     "the node retries every minute",
                     "fix the cause on " + self)));
+  }
+
+  private void reportOpenPorts(Optional<String> problem) {
+    monitor.report(
+        HostProblem.Kind.PORT_FILTER,
+        first(problem.stream().toList())
+            .map(cause ->
+                new HostProblem(
+                    "the storage and migration ports are open on every interface: " + cause,
+                    "the node retries every minute",
+                    "install the package nftables on " + self)));
   }
 
   private void reportLogins(List<String> problems) {

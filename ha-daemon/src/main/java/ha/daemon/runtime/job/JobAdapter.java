@@ -37,12 +37,15 @@ import ha.jobs.ClusterApi;
 import ha.jobs.NodeServices;
 import ha.jobs.runtime.JobRunner;
 import ha.jobs.runtime.NodeSteps;
+import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.job.Job;
+import ha.model.secret.PairTags;
 import ha.model.yaml.NodeConfig;
 import ha.storage.host.DrbdConfigFile;
+import ha.storage.host.ReplicaSecrets;
 import ha.storage.host.StorageHost;
 import ha.vm.drill.RehearsalAgent;
 import ha.vm.drill.RehearsalKeeper;
@@ -99,6 +102,7 @@ public final class JobAdapter
       HostView view,
       HostMonitor monitor,
       AttributeSink attributes,
+      PairTags keys,
       Function<ApiCall, CompletableFuture<ApiReply>> loop) {
     this.config = config;
     this.server = server;
@@ -108,7 +112,8 @@ public final class JobAdapter
     // With the agents' journal, the next daemon kills the tools that this one leaves running.
     Commands commands = AgentAdapter.settings(config, server).commands();
     Path handler = InstalledVersion.home().resolve("drbd").resolve(DrbdConfigFile.HANDLER);
-    host = server.storage(commands, handler.toString(), view);
+    var secrets = ReplicaSecrets.derived(self, keys, () -> tasks.latest().format() >= Build.NEWEST);
+    host = server.storage(commands, handler.toString(), view).withSecrets(secrets);
     repositories =
         new ResticRepositories(
             commands,

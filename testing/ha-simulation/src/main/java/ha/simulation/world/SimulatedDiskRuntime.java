@@ -3,6 +3,10 @@ package ha.simulation.world;
 import ha.fencing.device.Deadline;
 import ha.fencing.disk.BlockFile;
 import ha.fencing.disk.DiskRuntime;
+import ha.fencing.disk.FenceSignatures;
+import ha.membership.agreement.Build;
+import ha.model.NodeName;
+import ha.model.Sha256;
 import ha.simulation.world.SharedDisk.WriteFault;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -12,6 +16,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
+import java.util.stream.Stream;
 
 /** Runs one daemon's fence disk code in virtual time, on the {@link SharedDisk}. */
 final class SimulatedDiskRuntime implements DiskRuntime {
@@ -32,6 +37,14 @@ final class SimulatedDiskRuntime implements DiskRuntime {
   /** Lets the tasks react to the events of this moment, as a daemon that exits cleanly does. */
   void delayExit() {
     exiting = true;
+  }
+
+  @Override
+  public FenceSignatures signatures() {
+    NodeName self = daemon.machine().name();
+    return new FenceSignatures(
+        (peer, text) -> Optional.of(Sha256.hex(Stream.of(self, peer).sorted().toList() + text)),
+        () -> daemon.core().agreement().format() >= Build.NEWEST);
   }
 
   @Override
