@@ -166,6 +166,8 @@ def upgrade(run: Run, remaining: list[Machine], storage: stock_faults.Storage = 
     lab.wait(f"all daemons run {version}", lambda: runs_version(lab, version), PATIENCE, pause=3)
     lab.wait(f"the format is above {old_format}", lambda: cluster_format(lab) > old_format, PATIENCE, pause=3)
     run.say(f"all daemons run {version}, and the format was raised from {old_format} to {cluster_format(lab)}")
+    if not (lab.api(lab.alice, "/v1/config") or {}).get("newDefaults"):
+        raise LabError("the upgrade has not turned on the new defaults")
     await_startup_caches(lab)
     stock_faults.recover(run, storage=storage)
     if (after := identities(lab)) != before:

@@ -43,7 +43,11 @@ public final class LossGuard {
   }
 
   public static List<ConfigLoss> losses(Definitions now, Definitions next, ClusterRecord record) {
-    LossGuard guard = new LossGuard(now, next, record);
+    LossGuard guard =
+        new LossGuard(
+            now,
+            record.revision().map(active -> active.withItsDefaults(next)).orElse(next),
+            record);
     guard.vms();
     now.vms().keySet().forEach(guard::disks);
     guard.volumes();
@@ -136,7 +140,9 @@ public final class LossGuard {
     if (before.checkParts().isPresent() && after.checkParts().isEmpty()) {
       add(LossKind.REPOSITORY_CHECK, "the repository is no longer read to find damaged data");
     }
-    if (before.restoreTest().schedule().isPresent() && after.restoreTest().schedule().isEmpty()) {
+    if (before.restoreTest().schedule().isPresent()
+        && after.restoreTest().schedule().isEmpty()
+        && !unscheduled) {
       add(LossKind.RESTORE_TEST, "the scheduled restore tests end");
     }
   }

@@ -208,7 +208,8 @@ class BackupTest extends CommandTest {
     older.files().remove("record/volumes.json");
     Files.delete(file);
     older.write(file);
-    assertThat(restoredStorage()).isEqualTo(new RestoredStorage(List.of(), restored.marks()));
+    assertThat(restoredStorage())
+        .isEqualTo(new RestoredStorage(List.of(), restored.marks(), List.of(), Optional.of(true)));
   }
 
   private static VmRecord vmOn(ManagedVolume volume) {

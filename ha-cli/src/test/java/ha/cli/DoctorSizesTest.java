@@ -60,11 +60,10 @@ final class DoctorSizesTest extends CommandTest {
   }
 
   @Test
-  void anExistingSetupIsAskedToVerifyItsBackups() {
-    assertThat(doctor("backup: {repository: /mnt/nas}"))
+  void warnsOnlyIfTheChecksOfTheBackupsAreTurnedOff() {
+    assertThat(doctor("backup: {repository: /mnt/nas, check-days: 0, test-schedule: never}"))
         .contains("[backups-not-verified]", "--check-days 30", "--test-count 1");
-    assertThat(doctor("backup: {repository: /mnt/nas, check-days: 30, test-schedule: '05:00'}"))
-        .doesNotContain("backups-not-verified");
+    assertThat(doctor("backup: {repository: /mnt/nas}")).doesNotContain("backups-not-verified");
   }
 
   @Test

@@ -8,12 +8,12 @@ import static ha.setup.doctor.OutcomeCause.CANNOT_RUN_ELSEWHERE;
 import static ha.setup.doctor.OutcomeCause.CONTINUES_ALONE;
 import static ha.setup.doctor.OutcomeCause.DAEMON_NOT_RESTARTED;
 import static ha.setup.doctor.OutcomeCause.DAEMON_RESTARTS;
-import static ha.setup.doctor.OutcomeCause.DISK_HANGS;
 import static ha.setup.doctor.OutcomeCause.FAILOVER;
 import static ha.setup.doctor.OutcomeCause.FENCE_FAILED;
 import static ha.setup.doctor.OutcomeCause.FENCE_SHARES_POWER;
 import static ha.setup.doctor.OutcomeCause.FENCE_UNCHECKED;
 import static ha.setup.doctor.OutcomeCause.FROZEN;
+import static ha.setup.doctor.OutcomeCause.HANGING_DISK_FENCED;
 import static ha.setup.doctor.OutcomeCause.LAST_LINK;
 import static ha.setup.doctor.OutcomeCause.LIVE_MIGRATION;
 import static ha.setup.doctor.OutcomeCause.NO_OTHER_UPLINK;
@@ -80,7 +80,7 @@ class FailurePredictionTest extends CommandTest {
 
   private String yaml =
       """
-      cluster: {name: shop, takeover-window: 45s}
+      cluster: {name: shop}
       nodes:
         alice: {links: [10.0.0.1, 192.168.9.1], fence: [alice-bmc]}
         bob: {links: [10.0.0.2, 192.168.9.2], fence: [bob-bmc]}
@@ -228,7 +228,7 @@ class FailurePredictionTest extends CommandTest {
     expect("mains", BOB, FENCE_SHARES_POWER, CONTINUES_ALONE);
     expect("BMC", ALICE, UNAFFECTED, UNAFFECTED);
     expect("disk", ALICE, PEER_DISK_UNMONITORED, UNAFFECTED);
-    expect("hanging disk", BOB, DISK_HANGS, UNAFFECTED);
+    expect("hanging disk", BOB, HANGING_DISK_FENCED, UNAFFECTED);
     expect("link 0", ALICE, LIVE_MIGRATION, UNAFFECTED);
     expect("link 1", ALICE, REPLICATION_STOPS, REPLICATION_STOPS);
     expect("daemon", ALICE, DAEMON_RESTARTS, UNAFFECTED);
@@ -236,9 +236,9 @@ class FailurePredictionTest extends CommandTest {
 
   @Test
   void suggestsTheTakeoverWindowWithoutChangingTheExitCode() throws IOException {
-    configure(", takeover-window: 45s", "");
+    configure("{name: shop}", "{name: shop, takeover-window: 0s, hanging-disk-timeout: 0s}");
     daemon().on(Endpoints.STATUS, _ -> status());
-    daemon().on(Endpoints.CONFIG, _ -> new Revision(12, NOW, yaml, "ann", ""));
+    daemon().on(Endpoints.CONFIG, _ -> new Revision(12, NOW, yaml, "ann", "", Optional.of(true)));
     daemon().on(Endpoints.NODE_CHECKUP, _ -> checkup());
     daemon().on(Endpoints.ATTRIBUTES, _ -> attributes());
     var result = run().hactl("doctor", "--ignore", "fence-shares-power");

@@ -10,8 +10,14 @@ import ha.api.Here;
 import ha.api.NodeFacts;
 import ha.api.NodeStatus;
 import ha.api.Order;
+import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.api.job.VolumeRequest.ConfirmDefaults;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.json.Json;
+import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.snapshot.Standing;
 import java.util.List;
@@ -27,6 +33,19 @@ class UpgradeTest extends CommandTest {
 
   @BeforeEach
   void newVersionIsInstalledOnAliceAndBob() {
+    configure("");
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> Json.read("{}", ManagedVolumeList.class));
+    daemon()
+        .on(
+            Endpoints.START_JOB,
+            _ ->
+                new JobAnswer(
+                    Optional.empty(),
+                    "",
+                    List.of(),
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty()));
     daemon()
         .on(
             Endpoints.NODE_FACTS,
@@ -42,6 +61,30 @@ class UpgradeTest extends CommandTest {
                             query.node().equals(Samples.CAROL) ? running : "2.0")),
                     List.of(),
                     List.of()));
+  }
+
+  private void configure(String resources) {
+    String yaml =
+        "cluster: {name: shop, fencing: false}\n"
+            + "nodes: {alice: {links: [10.0.0.1]}, bob: {links: [10.0.0.2]}}\n";
+    daemon().on(Endpoints.CONFIG, _ -> new Revision(1, Samples.NOW, yaml + resources, "root", ""));
+  }
+
+  @Test
+  void theNewDefaultsNeedAConfirmationEvenIfNoDaemonIsOutdated() {
+    running = "2.0";
+    configure("resources: {disk: {agent: drbd, with: {resource: r0}, promotable: {notify: true}}}");
+
+    assertThat(run().hactl("upgrade", "--dry-run").out())
+        .contains("takeover-window: ", "hanging-disk-timeout: ");
+    assertThat(run().hactl("upgrade").code()).isEqualTo(Kind.REFUSED.exitCode());
+    assertThat(daemon().received(JobRequest.class)).isEmpty();
+
+    Run confirmed = run().hactl("upgrade", "--yes");
+    assertThat(confirmed.out()).as(confirmed.err()).contains("the new defaults are on");
+    assertThat(daemon().received(JobRequest.class))
+        .map(JobRequest::request)
+        .containsExactly(new ConfirmDefaults(List.of("takeover-window", "hanging-disk-timeout")));
   }
 
   private static ClusterStatus withCarol(Standing standing, Incarnation incarnation, int votes) {

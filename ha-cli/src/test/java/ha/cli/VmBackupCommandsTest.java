@@ -24,6 +24,7 @@ import ha.model.backup.StoredBackup;
 import ha.model.definition.DefinitionKeys;
 import ha.model.key.Key;
 import ha.model.ledger.Revision;
+import ha.model.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -148,9 +149,10 @@ class VmBackupCommandsTest extends CommandTest {
   @Test
   void noRestoreTestIsScheduledWithoutScheduledBackups() {
     run().hactl(words("setup /mnt/nas --schedule never"));
-    assertThat(daemon().received(ApplyRequest.class).getLast().yaml())
-        .contains("schedule: never", "check-days")
-        .doesNotContain("test-");
+    String yaml = daemon().received(ApplyRequest.class).getLast().yaml();
+    var backup = YamlReader.definitionsIn("", yaml).orElseThrow().backup().orElseThrow();
+    assertThat(backup.checkParts()).contains(30);
+    assertThat(backup.restoreTest().schedule()).isEmpty();
 
     run().hactl(words("setup /mnt/nas --schedule never --test-schedule 03:00"));
     assertThat(daemon().received(ApplyRequest.class).getLast().yaml()).contains("test-schedule");

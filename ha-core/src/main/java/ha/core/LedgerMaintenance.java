@@ -7,12 +7,14 @@ import ha.membership.agreement.AgreementEvent;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NewDefault;
 import ha.model.ledger.Position;
 import ha.model.ledger.Revision;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /** Seeds the replicated log with the initial configuration, and compacts it periodically. */
@@ -59,7 +61,8 @@ final class LedgerMaintenance {
   }
 
   /** The first leader of an empty log writes the configuration that it was started with. */
-  Optional<AgreementEvent> seed(boolean leading, ClusterRecord record, Instant wall) {
+  Optional<AgreementEvent> seed(
+      boolean leading, ClusterRecord record, IntSupplier format, Instant wall) {
     if (!leading) {
       seeded = false;
       return Optional.empty();
@@ -70,9 +73,13 @@ final class LedgerMaintenance {
     seeded = true;
     // The configuration comes last, so that no replica is promoted before its mark is recorded.
     List<LedgerEntry> entries = new ArrayList<>(seed.storage().entries(record.position(), wall));
-    entries.add(
+    var first =
         new LedgerEntry.DefinitionsApplied(
-            wall, seed.yaml(), seed.author(), "initial configuration"));
+            wall, seed.yaml(), seed.author(), "initial configuration");
+    entries.add(
+        seed.storage().formerDefaults().isPresent()
+            ? first
+            : first.withNewDefaults(format.getAsInt() >= NewDefault.FORMAT));
     return Optional.of(new AgreementEvent.Append(SEED_TOKEN, entries));
   }
 

@@ -104,8 +104,8 @@ public record TakeoverVolumes(
     }
     for (LogEntry next : pending) {
       record = record.apply(next.position(), next.entry());
-      if (next.entry() instanceof LedgerEntry.DefinitionsApplied applied) {
-        definitions = reader.apply(applied.yaml());
+      if (next.entry() instanceof LedgerEntry.DefinitionsApplied) {
+        definitions = record.revision().orElseThrow().definitions(reader);
       }
       states.add(writes(node, record, definitions, tolerated));
     }

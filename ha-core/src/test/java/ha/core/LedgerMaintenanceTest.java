@@ -14,6 +14,7 @@ import ha.model.ledger.Position;
 import ha.model.ledger.RestoredStorage;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -55,12 +56,31 @@ class LedgerMaintenanceTest {
     Instant now = Instant.EPOCH.plusSeconds(60);
     var append =
         (AgreementEvent.Append)
-            new LedgerMaintenance(seed, record).seed(true, record, now).orElseThrow();
+            new LedgerMaintenance(seed, record).seed(true, record, () -> 11, now).orElseThrow();
     assertThat(append.entries())
         .containsExactly(
             new LedgerEntry.OverrideSet(
                 Instant.EPOCH, new ReplicaBehind(disk, bob, 1), "cluster", "link cut"),
-            new LedgerEntry.DefinitionsApplied(now, "yaml", "root", "initial configuration"));
+            new LedgerEntry.DefinitionsApplied(now, "yaml", "root", "initial configuration")
+                .withNewDefaults(true));
+  }
+
+  @Test
+  void theNewDefaultsNeedTheirFormatAndDoNotApplyToAnOlderBackup() {
+    assertThat(newDefaults(RestoredStorage.NONE, 10)).contains(false);
+    assertThat(
+            newDefaults(
+                new RestoredStorage(List.of(), List.of(), List.of(), Optional.of(true)), 11))
+        .isEmpty();
+  }
+
+  private static Optional<Boolean> newDefaults(RestoredStorage storage, int format) {
+    var append =
+        (AgreementEvent.Append)
+            new LedgerMaintenance(new NodeCore.Seed("yaml", "root", storage), ClusterRecord.EMPTY)
+                .seed(true, ClusterRecord.EMPTY, () -> format, Instant.EPOCH)
+                .orElseThrow();
+    return ((LedgerEntry.DefinitionsApplied) append.entries().getLast()).newDefaults();
   }
 
   @Test

@@ -123,6 +123,23 @@ final class TakeoverVolumesTest {
   }
 
   @Test
+  void anUpgradedClusterGetsTheDefaultWindowOnlyWithItsConfirmation() {
+    String absent = YAML.replace(", takeover-window: 45s", "");
+    var confirmation =
+        new LedgerEntry.DefinitionsApplied(AT, absent, "root", "").withNewDefaults(true);
+    TakeoverVolumes upgraded = committed(applied(absent));
+    assertThat(upgraded.own(List.of(), Fallback.NONE)).isEmpty();
+    assertThat(upgraded.ofPeer(ALICE, pending(applied(absent + "# Edited.")), Fallback.NONE))
+        .isEmpty();
+
+    assertThat(upgraded.own(pending(confirmation), Fallback.NONE)).isEmpty();
+    assertThat(upgraded.ofPeer(ALICE, pending(confirmation), Fallback.NONE))
+        .contains(after(45_000));
+    assertThat(committed(confirmation, applied(absent)).own(List.of(), Fallback.NONE))
+        .contains(after(45_000));
+  }
+
+  @Test
   void aQueuedMigrationDoesNotKeepTheVolumeFrozen() {
     var queued = new VmMigration(new ResourceId("web"), ALICE, BOB, MigrationPhase.QUEUED, true);
     assertThat(

@@ -114,8 +114,12 @@ public final class TestLeader {
     off.removeAll(lost);
     return new JobContext(
         now,
-        PARSED.computeIfAbsent(
-            yaml(), text -> YamlReader.definitionsIn("cluster.yaml", text).orElseThrow()),
+        record
+            .revision()
+            .orElseThrow()
+            .withItsDefaults(
+                PARSED.computeIfAbsent(
+                    yaml(), text -> YamlReader.definitionsIn("cluster.yaml", text).orElseThrow())),
         record,
         members,
         inMaintenance,

@@ -202,7 +202,7 @@ public record FirstServer(SetupQuestions questions, NewNode machine, HostFacts h
     return """
     %s Once the cluster runs, its nodes store the configuration. View it with
     # hactl config show, and change it with hactl apply.
-    cluster: {name: %s, takeover-window: 45s, hanging-disk-timeout: 3min, rehearsal: weekly}
+    cluster: {name: %s}
     nodes:
       %s: %s
     """

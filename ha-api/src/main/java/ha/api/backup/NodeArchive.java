@@ -9,6 +9,7 @@ import ha.api.Endpoints;
 import ha.api.Queries;
 import ha.api.Refusal;
 import ha.model.json.Json;
+import ha.model.ledger.Revision;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,9 @@ public final class NodeArchive {
 
   /** The entry with the cluster status. */
   public static final String STATUS = "record/status.json";
+
+  /** An empty entry, which exists if the active revision has {@link Revision#newDefaults}. */
+  public static final String NEW_DEFAULTS = "record/new-defaults";
 
   /** Sends a query to the node's daemon. */
   public interface ArchiveQueries {
@@ -84,16 +88,18 @@ public final class NodeArchive {
   }
 
   private void definitions() throws Refusal {
-    files.put(Backup.DEFINITIONS, revision(Optional.empty()));
+    Revision active = daemon.ask(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()));
+    files.put(Backup.DEFINITIONS, bytes(active.yaml()));
+    active.newDefaults().ifPresent(_ -> files.put(NEW_DEFAULTS, new byte[0]));
     ConfigRevisions known = daemon.ask(Endpoints.CONFIG_REVISIONS, new Queries.All());
     put("revisions/revisions.json", known);
     for (ConfigRevision each : known.revisions()) {
-      files.put("revisions/" + each.number() + ".yaml", revision(Optional.of(each.number())));
+      files.put("revisions/" + each.number() + ".yaml", revision(each.number()));
     }
   }
 
-  private byte[] revision(Optional<Long> number) throws Refusal {
-    return bytes(daemon.ask(Endpoints.CONFIG, new Queries.OfRevision(number)).yaml());
+  private byte[] revision(long number) throws Refusal {
+    return bytes(daemon.ask(Endpoints.CONFIG, new Queries.OfRevision(Optional.of(number))).yaml());
   }
 
   /** A daemon that does not know the request has no managed volumes. */

@@ -537,6 +537,17 @@ public sealed interface VolumeRequest {
   record ScheduleVerify(ResourceId name, Optional<VerifyState.VerifySchedule> schedule)
       implements VolumeRequest {}
 
+  /**
+   * Starts no job. Gives an upgraded cluster the defaults of a new one.
+   *
+   * @param previewed the keys of the defaults whose effects the owner has seen
+   */
+  record ConfirmDefaults(List<String> previewed) implements VolumeRequest {
+    public ConfirmDefaults {
+      previewed = List.copyOf(previewed);
+    }
+  }
+
   /** Destroys the replica on {@code node} after its replacement is in sync. */
   record ReplaceDisk(ResourceId name, NodeName node, StorageTarget target)
       implements VolumeRequest {}

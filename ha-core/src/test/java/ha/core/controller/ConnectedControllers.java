@@ -84,7 +84,7 @@ public final class ConnectedControllers {
           name,
           new Controller(name, new Incarnation(1), ClusterRecord.EMPTY, Samples::read, now()));
     }
-    commit(new LedgerEntry.DefinitionsApplied(wall, yaml, "test", ""));
+    commit(new LedgerEntry.DefinitionsApplied(wall, yaml, "test", "").withNewDefaults(true));
   }
 
   private Now now() {

@@ -21,6 +21,7 @@ import java.util.SortedMap;
  * @param differentialDays for how long a full backup is the base of differential ones; absent if
  *     the owner has not chosen
  * @param allVolumes present if the schedule includes each {@code RAW_VOLUME}
+ * @param allVolumesByDefault present if that key is absent
  */
 public record BackupSettings(
     RepositoryAddress repository,
@@ -33,7 +34,8 @@ public record BackupSettings(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> schedules,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> checkParts,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> differentialDays,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> allVolumes) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> allVolumes,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> allVolumesByDefault) {
   public static final String SECTION = "backup";
 
   /** The value that turns a schedule off. */
@@ -81,6 +83,23 @@ public record BackupSettings(
       case RAW_VOLUME ->
           allVolumes.isPresent() && !exclude.contains(new ResourceId(subject.name()));
     };
+  }
+
+  /** The same without the default of {@code all-volumes}. */
+  public BackupSettings withoutRawVolumes() {
+    return new BackupSettings(
+        repository,
+        schedule,
+        restoreTest,
+        zone,
+        keep,
+        bytesPerSecond,
+        exclude,
+        schedules,
+        checkParts,
+        differentialDays,
+        Optional.empty(),
+        allVolumesByDefault);
   }
 
   /** The age at which a base is replaced. Empty if all backups are full. */

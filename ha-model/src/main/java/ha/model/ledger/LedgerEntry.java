@@ -52,17 +52,32 @@ public sealed interface LedgerEntry {
    * A new configuration, as the YAML text that was applied.
    *
    * @param removals replaces the removals in the cluster state
+   * @param newDefaults see {@link Revision#newDefaults}; absent if it is unchanged
    */
   record DefinitionsApplied(
-      Instant at, String yaml, String author, String reason, List<Removal> removals)
+      Instant at,
+      String yaml,
+      String author,
+      String reason,
+      List<Removal> removals,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> newDefaults)
       implements LedgerEntry {
     public DefinitionsApplied {
       removals = List.copyOf(removals);
     }
 
+    public DefinitionsApplied(
+        Instant at, String yaml, String author, String reason, List<Removal> removals) {
+      this(at, yaml, author, reason, removals, Optional.empty());
+    }
+
     /** An entry without removed resources that may still be active. */
     public DefinitionsApplied(Instant at, String yaml, String author, String reason) {
       this(at, yaml, author, reason, List.of());
+    }
+
+    public DefinitionsApplied withNewDefaults(boolean active) {
+      return new DefinitionsApplied(at, yaml, author, reason, removals, Optional.of(active));
     }
   }
 

@@ -274,7 +274,9 @@ final class RecordUpdate {
 
   private void definitionsApplied(LedgerEntry.DefinitionsApplied e) {
     long number = revisions.isEmpty() ? 1 : revisions.getLast().number() + 1;
-    Revision next = new Revision(number, e.at(), e.yaml(), e.author(), e.reason());
+    Optional<Boolean> newDefaults =
+        e.newDefaults().or(() -> former.revision().flatMap(Revision::newDefaults));
+    Revision next = new Revision(number, e.at(), e.yaml(), e.author(), e.reason(), newDefaults);
     revisions = shortened(appended(revisions, next, ClusterRecord.REVISIONS_KEPT));
     removals = e.removals();
     for (Removal removal : removals) {

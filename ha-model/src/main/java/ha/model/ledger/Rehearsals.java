@@ -26,9 +26,6 @@ public final class Rehearsals {
 
   public static final ResourceId VOLUME = new ResourceId("ha-rehearsal-disk");
 
-  public static final Fix ENABLE =
-      Fix.hactl("config", "edit").after("add 'rehearsal: weekly' to the section 'cluster' with");
-
   public static final Fix RUN = Fix.hactl("drill", "--rehearse");
 
   private static final String LATEST = LastingAttributes.named("#rehearsal");

@@ -1,5 +1,6 @@
 package ha.model.ledger;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
 import ha.model.vm.VmRecord;
@@ -13,9 +14,14 @@ import java.util.Optional;
  * The part of the cluster state that {@code hactl node restore} passes to the first leader.
  *
  * @param marks the outdated marks; other overrides are ignored
+ * @param formerDefaults present if the saved cluster has volumes, and had not confirmed the {@link
+ *     NewDefault}s
  */
 public record RestoredStorage(
-    List<ManagedVolume> volumes, List<OverrideFact> marks, List<VmRecord> vms) {
+    List<ManagedVolume> volumes,
+    List<OverrideFact> marks,
+    List<VmRecord> vms,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> formerDefaults) {
   /** In the state directory. */
   public static final String FILE = "restored-storage.json";
 
@@ -28,7 +34,7 @@ public record RestoredStorage(
   }
 
   public RestoredStorage(List<ManagedVolume> volumes, List<OverrideFact> marks) {
-    this(volumes, marks, List.of());
+    this(volumes, marks, List.of(), Optional.empty());
   }
 
   /**

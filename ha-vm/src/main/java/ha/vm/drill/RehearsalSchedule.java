@@ -4,6 +4,7 @@ import ha.api.job.VolumeRequest;
 import ha.jobs.JobSchedule;
 import ha.model.WallClock;
 import ha.model.definition.Definitions;
+import ha.model.event.ClusterEvents;
 import ha.model.job.Job;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobState;
@@ -60,9 +61,19 @@ record RehearsalSchedule(Definitions definitions, ClusterRecord record, Instant 
         Rehearsals.isScheduled(definitions)
             && hasPassed(
                 record.revisions().getFirst().at(), latest.isEmpty() ? AFTER_SETUP : Duration.ZERO)
+            && (completed.isPresent() || !wasJustUpgraded())
             && isOlder(completed, AFTER_PASS)
             && isOlder(latest, AFTER_SKIP);
     return Optional.of("weekly schedule").filter(_ -> due);
+  }
+
+  /** The schedule may be a new default, whose first rehearsal must not overlap with the upgrade. */
+  private boolean wasJustUpgraded() {
+    return record.history().stream()
+        .filter(event -> event.is(ClusterEvents.FormatRaised.class))
+        .anyMatch(event ->
+            event.at().isAfter(record.revisions().getFirst().at())
+                && !hasPassed(event.at(), AFTER_SETUP));
   }
 
   /** Grows, so that a lasting failure does not displace all other jobs and events. */

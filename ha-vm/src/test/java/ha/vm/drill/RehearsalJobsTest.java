@@ -15,6 +15,7 @@ import ha.model.job.PatchDetail;
 import ha.model.job.RehearsalResult;
 import ha.model.job.RehearsalResult.RehearsalOutcome;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Rehearsals;
 import ha.model.volume.ManagedVolume;
 import ha.vm.VmCluster;
@@ -108,8 +109,11 @@ final class RehearsalJobsTest {
   }
 
   @Test
-  void anExistingClusterHasNoSchedule() {
+  void anExistingClusterGetsTheScheduleADayAfterItsUpgrade() {
     leader.now = leader.now.plus(Duration.ofDays(30));
+    leader.commit(List.of(new LedgerEntry.FormatRaised(leader.now, 11)));
+    assertDueAfter(Duration.ofDays(1));
+    configure("patch-day");
     assertThat(isDue()).isFalse();
   }
 

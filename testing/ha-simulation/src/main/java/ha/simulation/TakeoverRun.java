@@ -30,9 +30,11 @@ record TakeoverRun(World world, Pacer pacer, Operators operators, Dice dice) {
     CONFIRMED_OFF
   }
 
-  /** The same cluster with the option that {@code hactl init} writes. */
+  /**
+   * The same cluster with the default window, which is explicit so that it applies in each format.
+   */
   static Blueprint withWindow(Blueprint cluster) {
-    String yaml = cluster.yaml().replace("cluster:\n", "cluster:\n  takeover-window: 45s\n");
+    String yaml = cluster.yaml().replace("takeover-window: 0s", "takeover-window: 45s");
     return Blueprint.of(yaml, cluster.rules(), cluster.hardware());
   }
 

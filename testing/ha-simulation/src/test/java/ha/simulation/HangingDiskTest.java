@@ -187,7 +187,10 @@ final class HangingDiskTest {
   void theServerIsNotFencedIfThatCannotHelp(String obstacle) {
     try (var pair =
         new ServerPair(
-            AddedDevice.NONE, 1, obstacle.equals("disabled") ? "" : TIMEOUT, VolumeWorkload.VM)) {
+            AddedDevice.NONE,
+            1,
+            obstacle.equals("disabled") ? ", hanging-disk-timeout: 0s" : TIMEOUT,
+            VolumeWorkload.VM)) {
       switch (obstacle) {
         case "disconnected" -> pair.world.volumes().getFirst().cut(Duration.ofDays(1));
         case "hanging too" -> pair.replica(pair.idle).hangDisk();

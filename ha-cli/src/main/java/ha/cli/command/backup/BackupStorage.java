@@ -19,6 +19,7 @@ import ha.model.volume.ManagedVolume;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -67,7 +68,11 @@ final class BackupStorage {
             mark.key(), new OverrideFact(mark, backup.about().at(), LedgerEntry.CLUSTER, REASON));
       }
     });
-    return new RestoredStorage(volumes, List.copyOf(marks.values()), saved.vms());
+    boolean former =
+        !(volumes.isEmpty() && marks.isEmpty())
+            && !backup.files().containsKey(NodeArchive.NEW_DEFAULTS);
+    return new RestoredStorage(
+        volumes, List.copyOf(marks.values()), saved.vms(), Optional.of(true).filter(_ -> former));
   }
 
   /** Only the built-in agent reports the evidence that clears a mark. */

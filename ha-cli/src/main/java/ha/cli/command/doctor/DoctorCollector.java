@@ -82,7 +82,8 @@ record DoctorCollector(Context context, Session session) {
     return session
         .attempt(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()))
         .done()
-        .flatMap(revision -> YamlReader.definitionsIn("configuration", revision.yaml()));
+        .flatMap(revision ->
+            revision.definitions(yaml -> YamlReader.definitionsIn("configuration", yaml)));
   }
 
   private static boolean isOnline(NodeStatus node) {

@@ -10,8 +10,10 @@ import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
+import ha.model.ledger.NewDefault;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,6 +24,7 @@ import picocli.CommandLine.Option;
     description = {
       "Restart the daemons with the installed version, one node at a time and the leader last."
           + " Resources keep running.",
+      "Also shows and turns on the new defaults that need your confirmation.",
       "Stops at the first problem and shows what to do. You can then run the command again."
     })
 public final class UpgradeCommand implements Callable<Integer> {
@@ -40,7 +43,7 @@ public final class UpgradeCommand implements Callable<Integer> {
 
   @Option(
       names = {"-n", "--dry-run"},
-      description = "Only list the nodes that would be restarted, in order.")
+      description = "Only list the nodes that would be restarted, in order, and the new defaults.")
   private boolean dryRun;
 
   @Option(
@@ -57,9 +60,11 @@ public final class UpgradeCommand implements Callable<Integer> {
    * The JSON output.
    *
    * @param done whether {@code nodes} were upgraded; false for a dry run
+   * @param defaults those that were turned on, or that a dry run would turn on
    */
-  record Outcome(boolean done, List<OutdatedNode> nodes) {
+  record Outcome(boolean done, List<OutdatedNode> nodes, List<NewDefault> defaults) {
     Outcome {
+      defaults = List.copyOf(defaults);
       nodes = List.copyOf(nodes);
     }
   }
@@ -70,19 +75,42 @@ public final class UpgradeCommand implements Callable<Integer> {
     ClusterStatus status = session.status();
     List<OutdatedNode> outdated = OutdatedNode.in(status, session);
     outdated.forEach(OutdatedNode::requireRollingUpgrade);
+    Optional<UnconfirmedDefaults> defaults = UnconfirmedDefaults.of(session);
+    List<NewDefault> effects = defaults.map(UnconfirmedDefaults::effects).orElse(List.of());
     if (!context.json()) {
-      show(outdated);
+      show(outdated, effects);
     }
+    boolean confirmed = true;
     if (!dryRun) {
-      upgrade(outdated, new NodeUpgrade(context, session, timeout, status));
+      NodeUpgrade upgrade = new NodeUpgrade(context, session, timeout, status);
+      if (outdated.isEmpty() && !effects.isEmpty()) {
+        new Consent(context, yes).ask(List.of(), "Turn them on?");
+      }
+      upgrade(outdated, upgrade);
+      confirmed = defaults.isEmpty() || defaults.get().confirm(session, upgrade);
+      if (!effects.isEmpty() && !context.json()) {
+        showDefaults(confirmed);
+      }
     }
     if (context.json()) {
-      context.printJson(new Outcome(!dryRun, outdated));
+      context.printJson(new Outcome(!dryRun, outdated, confirmed ? effects : List.of()));
     }
     return ExitCode.OK;
   }
 
-  private void show(List<OutdatedNode> outdated) {
+  private void showDefaults(boolean confirmed) {
+    context.print(
+        confirmed
+            ? context.page().add(Line.GOOD, "the new defaults are on")
+            : context
+                .page()
+                .add(
+                    Line.WARNING,
+                    "the new defaults stay off while a node uses the older format; repeat this"
+                        + " command after its upgrade"));
+  }
+
+  private void show(List<OutdatedNode> outdated, List<NewDefault> effects) {
     Page page = context.page();
     if (outdated.isEmpty()) {
       page.add(Line.GOOD.plus("every node runs the installed version"));
@@ -92,6 +120,13 @@ public final class UpgradeCommand implements Callable<Integer> {
       page.add(
           Line.of(Tone.STRONG, node.node().value())
               .plus(" runs " + node.running() + ", installed version: " + node.installed()));
+    }
+    if (!effects.isEmpty()) {
+      page.gap()
+          .add(
+              "The upgrade turns on these defaults. A value in your configuration overrides its"
+                  + " default.");
+      effects.forEach(one -> page.add(Line.WARNING, one.key() + ": " + one.effect()));
     }
     context.print(page);
   }

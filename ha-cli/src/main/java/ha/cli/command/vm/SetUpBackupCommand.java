@@ -147,8 +147,7 @@ final class SetUpBackupCommand implements Callable<Integer> {
 
   @Option(
       names = "--all-volumes",
-      description =
-          "Also schedule the volumes of adopted VMs and other resources (default in a new setup).")
+      description = "Also schedule the volumes of adopted VMs and other resources (default).")
   private boolean allVolumes;
 
   @Option(
@@ -181,12 +180,6 @@ final class SetUpBackupCommand implements Callable<Integer> {
     RepositoryAddress address = address(before);
     collectSettings(address, before.isEmpty());
     if (before.isEmpty()) {
-      settings.putIfAbsent("check-days", "30");
-      if (testSchedule == null && !BackupSettings.NEVER.equals(schedule)) {
-        settings.putIfAbsent("test-schedule", "0 16 * * SAT");
-        settings.putIfAbsent("test-count", "1");
-      }
-      settings.putIfAbsent("all-volumes", "true");
       settings.putIfAbsent("differential-days", "30");
     }
     var _ = configure(session, true);
@@ -295,7 +288,8 @@ final class SetUpBackupCommand implements Callable<Integer> {
                 .at("", finding.expected()));
       }
     }
-    return YamlReader.definitionsIn(ApplyRequest.EDITED, edit.text()).orElseThrow();
+    return current.withItsDefaults(
+        YamlReader.definitionsIn(ApplyRequest.EDITED, edit.text()).orElseThrow());
   }
 
   /** An option that changes a setting names the loss which that change can cause. */

@@ -168,13 +168,13 @@ final class ConfigLossesTest extends HandlerScene {
           keep-daily: 30              | $0\\n  keep-monthly: 5                  | keep-monthly=5
           keep-daily: 30              | $0\\n  schedule: never                  | backup-schedule
           keep-daily: 30              | $0\\n  exclude: [shop, store]           | backup:shop backup:store
-          all-volumes: true           | ''                                      | backup:store
+          all-volumes: true           | 'all-volumes: false'                     | backup:store
           check-days: 30              | check-days: 0                           | repository-check
-          test-schedule.*             | ''                                      | restore-test
+          test-schedule.*             | 'test-schedule: never'                                   | restore-test
           example.org                 | $0, kinds: node                         | alerts
           name: test                  | $0, fencing: false                      | fencing
           name: test                  | $0, startup-fencing: false              | startup-fencing
-          ', rehearsal: weekly'       | ''                                      | rehearsal
+          'rehearsal: weekly'         | 'rehearsal: patch-day'                                   | rehearsal
           """)
   void aLossNeedsItsName(String pattern, String replacement, String expected) {
     String yaml = edited(pattern, replacement);

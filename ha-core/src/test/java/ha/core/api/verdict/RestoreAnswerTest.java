@@ -119,7 +119,12 @@ final class RestoreAnswerTest extends HandlerScene {
             Optional.empty());
     commit(new LedgerEntry.VolumeChanged(AT, extra, Optional.of(volume)));
 
-    assertThat(after(tested(true)).cause()).contains("do not include its volume extra");
+    assertThat(after(tested(true)).cause()).contains("no backup exists yet");
+
+    activeConfig = activeConfig.map(record.revision().orElseThrow()::withItsDefaults);
+    assertThat(after(tested(true)).cause())
+        .as("before the upgrade is confirmed")
+        .contains("do not include its volume extra");
   }
 
   @Test

@@ -143,7 +143,7 @@ public final class BlueprintWriter {
   }
 
   private void cluster(List<String> times, List<String> fenceDelays) {
-    text.append("cluster:\n  name: simulated\n");
+    text.append("cluster:\n  name: simulated\n  takeover-window: 0s\n  hanging-disk-timeout: 0s\n");
     times.forEach(time -> line("  " + time));
     line("  startup-wait: %s".formatted(dice.pick(List.of("5s", "10s", "20s"))));
     if (!fenceDelays.isEmpty()) {
