@@ -119,7 +119,7 @@ public final class Controller {
   private ControllerView read(ClusterRecord record) {
     return new ControllerView(
         record,
-        record.revision().flatMap(r -> reader.apply(r.yaml())).map(IndexedDefinitions::new),
+        record.revision().flatMap(r -> r.definitions(reader)).map(IndexedDefinitions::new),
         new FormerConfigurations(reader));
   }
 

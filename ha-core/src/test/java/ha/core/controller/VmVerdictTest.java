@@ -178,7 +178,7 @@ final class VmVerdictTest {
     assertAnswer(WEB, ALERTS, "NO alert-recipient-missing");
     assertThat(scene.status().protection().orElseThrow().advice())
         .map(one -> one.code().value())
-        .containsOnly("fencing-not-tested", "fence-shares-power", "rehearsal-not-scheduled");
+        .containsOnly("fencing-not-tested", "fence-shares-power");
     assertThat(scene.problems()).isEmpty();
     assertThat(moves().faults()).isEmpty();
     assertThat(moves().checked(Map.of(WEB, BOB))).containsOnlyKeys(WEB);
