@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.FailoverReadiness;
 import ha.api.FailoverReadiness.Survival;
+import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.Refusal;
@@ -339,6 +340,9 @@ final class VmVerdictTest {
     assertThat(headline().summary())
         .startsWith("failover is at risk: if alice fails")
         .contains("the fence disk");
+    assertThat(scene.status().node(ALICE).orElseThrow().fenceDevices())
+        .map(NodeStatus.FenceDeviceStatus::state)
+        .containsExactly(NodeStatus.CheckState.FAILED);
   }
 
   @Test

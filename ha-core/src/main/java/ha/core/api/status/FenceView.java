@@ -13,8 +13,10 @@ import ha.fencing.FenceTopology;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.PairTopology;
+import ha.model.ledger.FenceDiskAccess;
 import ha.model.message.Fix;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem.Severity;
@@ -73,12 +75,34 @@ public record FenceView(ApiView situation, Definitions definitions) {
     Optional<FenceCheckResult> failed = proofs.stream().filter(p -> !p.good()).findFirst();
     Optional<Instant> oldest =
         proofs.stream().map(FenceCheckResult::at).min(Comparator.naturalOrder());
+    Optional<String> fault =
+        failed
+            .map(p -> p.detail() + " (from " + p.by() + ")")
+            .or(() ->
+                proofs.stream().flatMap(p -> diskFault(id, p.by(), node).stream()).findFirst());
     CheckState state =
         proofs.isEmpty()
             ? CheckState.UNCHECKED
-            : failed.isPresent() ? CheckState.FAILED : CheckState.OK;
-    String detail = failed.map(p -> p.detail() + " (from " + p.by() + ")").orElse("");
-    return new FenceDeviceStatus(id, agent(id), state, oldest, detail, identity(id, node));
+            : fault.isPresent() ? CheckState.FAILED : CheckState.OK;
+    return new FenceDeviceStatus(
+        id, agent(id), state, oldest, fault.orElse(""), identity(id, node));
+  }
+
+  /**
+   * Why {@code by} cannot fence {@code target} through this device now, if it is a fence disk. The
+   * last check can be an hour old, but each node reports its access within seconds.
+   */
+  public Optional<String> diskFault(DeviceId id, NodeName by, NodeName target) {
+    if (!DeviceTrait.MESSAGE_DISK.appliesTo(agent(id))) {
+      return Optional.empty();
+    }
+    for (NodeName node : List.of(by, target)) {
+      if (FenceDiskAccess.UNREADABLE.isReportedBy(node, situation.record())) {
+        return Optional.of(node + " cannot read the fence disk");
+      }
+    }
+    return Optional.of(by + " cannot write to the fence disk")
+        .filter(_ -> FenceDiskAccess.UNWRITABLE.isReportedBy(by, situation.record()));
   }
 
   private Optional<FenceIdentity> identity(DeviceId id, NodeName node) {

@@ -9,8 +9,6 @@ import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
-import ha.model.ledger.ClusterRecord;
-import ha.model.ledger.FenceDiskAccess;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -51,7 +49,7 @@ public record SurvivingNodes(
       Optional<String> why =
           options.refusal().isPresent()
               ? options.refusal().filter(_ -> ofTwo)
-              : obstacle(new FenceView(s, definitions).checks(node), living, suspended, s.record());
+              : obstacle(new FenceView(s, definitions), node, living, suspended);
       why.filter(_ -> !electorate.isWitness(node))
           .ifPresent(text -> unfenced.put(node, node + " cannot be fenced: " + text));
     }
@@ -82,12 +80,14 @@ public record SurvivingNodes(
 
   /** A device that has not been checked yet is assumed to work. A suspended one is not used. */
   private static Optional<String> obstacle(
-      FenceChecks checks, SortedSet<NodeName> living, boolean suspended, ClusterRecord record) {
+      FenceView view, NodeName node, SortedSet<NodeName> living, boolean suspended) {
     Map<List<Object>, Optional<String>> ways = new LinkedHashMap<>();
-    for (FenceChecks.Check check : checks.checks()) {
+    for (FenceChecks.Check check : view.checks(node).checks()) {
       if (living.contains(check.by())) {
         Optional<String> fault =
-            fault(check, checks.node(), suspended, record).map(why -> check.device() + ": " + why);
+            view.diskFault(check.device(), check.by(), node)
+                .or(() -> fault(check, suspended))
+                .map(why -> check.device() + ": " + why);
         ways.merge(List.of(check.by(), check.level()), fault, (a, b) -> a.or(() -> b));
       }
     }
@@ -96,19 +96,7 @@ public record SurvivingNodes(
         : ways.values().stream().min(Comparator.comparing(Optional::isPresent)).orElseThrow();
   }
 
-  /** The check of a disk can be an hour old, but each node reports its access within seconds. */
-  private static Optional<String> fault(
-      FenceChecks.Check check, NodeName target, boolean suspended, ClusterRecord record) {
-    if (DeviceTrait.MESSAGE_DISK.appliesTo(check.agent())) {
-      for (NodeName node : List.of(check.by(), target)) {
-        if (FenceDiskAccess.UNREADABLE.isReportedBy(node, record)) {
-          return Optional.of(node + " cannot read the fence disk");
-        }
-      }
-      if (FenceDiskAccess.UNWRITABLE.isReportedBy(check.by(), record)) {
-        return Optional.of(check.by() + " cannot write to the fence disk");
-      }
-    }
+  private static Optional<String> fault(FenceChecks.Check check, boolean suspended) {
     return suspended && DeviceTrait.SELF_FENCING.appliesTo(check.agent())
         ? Optional.of("the tie-breaker is suspended")
         : Optional.of(check.detail()).filter(_ -> check.state() == NodeStatus.CheckState.FAILED);
