@@ -24,20 +24,39 @@ enum AddedDevice {
 """
 alice-outlet: {agent: ipmi, address: 10.0.8.1, user: ha, password-file: secrets/bmc}
   bob-outlet: {agent: ipmi, address: 10.0.8.2, user: ha, password-file: secrets/bmc}
-""");
+"""),
+  WITNESS_WITHOUT_BMCS(WITNESS),
+  FENCE_DISK_WITHOUT_BMCS(FENCE_DISK);
 
+  /** The results of {@code hactl init --vms}. The simulator treats an outlet like a BMC. */
+  static final List<AddedDevice> SETUPS =
+      List.of(NONE, FENCE_DISK, WITNESS, FENCE_DISK_WITHOUT_BMCS, WITNESS_WITHOUT_BMCS);
+
+  private final boolean hasBmcs;
   private final String level;
   private final String node;
   private final String devices;
 
   AddedDevice(String level, String node, String devices) {
+    this.hasBmcs = true;
     this.level = level;
     this.node = node;
     this.devices = devices;
   }
 
+  AddedDevice(AddedDevice withBmcs) {
+    this.hasBmcs = false;
+    this.level = withBmcs.level;
+    this.node = withBmcs.node;
+    this.devices = withBmcs.devices;
+  }
+
+  boolean isWitness() {
+    return !node.isEmpty();
+  }
+
   boolean isTieBreaker() {
-    return this == WITNESS || this == FENCE_DISK;
+    return this != NONE && this != OUTLET;
   }
 
   Blueprint cluster(String options) {
@@ -61,7 +80,7 @@ resources: {}
                 node,
                 devices);
     return Blueprint.of(
-        yaml,
+        hasBmcs ? yaml : yaml.replaceAll("\\[\\w+-bmc], |  \\w+-bmc: .*\n", ""),
         List.of(),
         new Hardware(
             Duration.ofSeconds(2),

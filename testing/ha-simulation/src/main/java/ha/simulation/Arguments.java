@@ -37,6 +37,7 @@ record Arguments(
                       [--volume | --vms] [--variant NAME] [--keep-going] [--no-shrink]
              simulate --seed SEED [--trace] [--nodes 2..32 | --witness]
                       [--volume | --vms] [--variant NAME]
+             simulate --setups [--seeds N] [--from SEED] [--seed SEED [--trace]]
              simulate --variants [--seeds N]
              simulate --compare [--seeds N] [--from SEED] [--seed SEED [--trace]]
              simulate --year [--seeds N] [--from SEED] [--seed SEED]
@@ -73,6 +74,7 @@ record Arguments(
         case "--witness" -> witness = true;
         case "--volume" -> kind = RunKind.VOLUME;
         case "--vms" -> kind = RunKind.VMS;
+        case "--setups" -> kind = RunKind.SETUPS;
         case "--variants" -> variants = true;
         case "--compare" -> compare = true;
         case "--year" -> year = true;

@@ -11,13 +11,19 @@ enum RunKind {
   /** One volume with contents, and its user. */
   VOLUME,
   /** Several VMs, and everyday events that must not stop them. */
-  VMS;
+  VMS,
+  /** The same on the setups of {@code hactl init --vms}, with the default timeouts. */
+  SETUPS;
+
+  boolean hasSeveralVms() {
+    return this == VMS || this == SETUPS;
+  }
 
   List<VolumeWorkload> workloads(Dice dice) {
     return switch (this) {
       case SERVICES -> List.of();
       case VOLUME -> List.of(dice.chance(0.8) ? VolumeWorkload.VM : VolumeWorkload.FILE_SYSTEM);
-      case VMS ->
+      case VMS, SETUPS ->
           List.of(VolumeWorkload.VM, VolumeWorkload.SECOND_VM, VolumeWorkload.THIRD_VM)
               .subList(0, dice.chance(0.8) ? 2 : 3);
     };

@@ -150,7 +150,7 @@ class TwoServers implements AutoCloseable {
     unplugged.add(server);
     reachBmcs(server, false);
     world.sharedDisk().cut(server, true);
-    if (added == AddedDevice.WITNESS) {
+    if (added.isWitness()) {
       cut(server, witness());
     }
   }
@@ -173,9 +173,9 @@ class TwoServers implements AutoCloseable {
       world.sharedDisk().cut(server, !reachesDevice(server));
       server.bmc().silence(new DeviceId(server + "-outlet"), !works);
     }
-    if (added == AddedDevice.WITNESS && works) {
+    if (added.isWitness() && works) {
       boot(witness());
-    } else if (added == AddedDevice.WITNESS) {
+    } else if (added.isWitness()) {
       witness().breakDown();
     }
   }

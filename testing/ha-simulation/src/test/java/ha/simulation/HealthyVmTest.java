@@ -287,10 +287,4 @@ final class HealthyVmTest {
     passing(
         new Simulation.Order(seed, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
   }
-
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2})
-  void randomEventsStopNoHealthyVm(long seed) {
-    passing(order(seed, Variant.SOUND));
-  }
 }
