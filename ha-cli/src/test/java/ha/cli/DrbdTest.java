@@ -346,6 +346,19 @@ class DrbdTest extends CommandTest {
   }
 
   @Test
+  void resolveMasksTheSecretOfAFailedCommand() throws Exception {
+    split();
+    daemon().on(Endpoints.HERE, all -> new Here(BOB));
+    Run run =
+        drbdadm(
+                "echo \"Command 'drbdsetup-84 connect --shared-secret=hush' terminated\" >&2; exit"
+                    + " 10")
+            .hactl("drbd", "resolve", "disk", "--keep", "bob", "--reason", "newer");
+
+    assertThat(run.err()).contains("--shared-secret=<masked>").doesNotContain("hush");
+  }
+
+  @Test
   void resolveRefusesToDiscardAPromotedReplica() {
     split();
     Run run = run().hactl("drbd", "resolve", "disk", "--keep", "bob", "--yes", "--reason", "older");

@@ -10,8 +10,10 @@ import ha.host.drbd.DrbdAction;
 import ha.host.drbd.DrbdDriver;
 import ha.model.NodeName;
 import ha.model.message.Fix;
+import ha.model.secret.ReplicaSecret;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -24,15 +26,24 @@ final class Drbdadm {
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
 
   private final Map<String, String> environment;
+  private final PrintStream err;
 
   Drbdadm(Context context) {
     this.environment = context.environment();
+    this.err = context.err();
   }
 
-  /** Runs a command with inherited output, and returns its exit code. */
+  /** Runs a command, prints its output, and returns its exit code. An error can quote a secret. */
   int run(DrbdAction action, String resource) throws InterruptedException {
     try {
-      return tool(List.of("env"), action.on(resource)).inheritIO().start().waitFor();
+      Process process =
+          tool(List.of("env"), action.on(resource))
+              .inheritIO()
+              .redirectError(ProcessBuilder.Redirect.PIPE)
+              .start();
+      int code = process.waitFor();
+      err.print(ReplicaSecret.masked(available(process.getErrorStream())));
+      return code;
     } catch (IOException e) {
       throw new CommandFailure(
           Kind.REFUSED,
@@ -69,15 +80,17 @@ final class Drbdadm {
       if (!process.waitFor(QUERY_TIMEOUT)) {
         return Optional.empty();
       }
-      InputStream output = process.getInputStream();
-      return query.tryRead(
-          new String(output.readNBytes(output.available()), StandardCharsets.US_ASCII));
+      return query.tryRead(available(process.getInputStream()));
     } catch (IOException e) {
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();
     }
+  }
+
+  private static String available(InputStream output) throws IOException {
+    return new String(output.readNBytes(output.available()), StandardCharsets.UTF_8);
   }
 
   /** True if a resource is connected to this peer, regardless of its other connections. */
