@@ -130,6 +130,7 @@ record GuardedPorts(NodeName self, StorageHost host, CoreSnapshot state) {
             .flatMap(node -> privateLinks(network, node))
             .toList();
     return privateLinks(network, self)
+        .filter(_ -> definitions().servers().contains(self))
         .flatMap(own ->
             port(own, NativeTransport.FIRST_PORT, NativeTransport.LAST_PORT, peers.stream())
                 .stream())

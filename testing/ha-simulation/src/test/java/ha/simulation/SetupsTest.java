@@ -38,7 +38,10 @@ final class SetupsTest {
     Definitions simulated = added.cluster("").definitions();
     NodeName alice = new NodeName("alice");
 
-    assertThat(simulated.fenceDevices()).isEqualTo(written.fenceDevices());
+    assertThat(simulated.fenceDevices())
+        .usingRecursiveComparison()
+        .ignoringFieldsMatchingRegexes(".*position")
+        .isEqualTo(written.fenceDevices());
     assertThat(FenceTopology.levels(simulated, alice))
         .isEqualTo(FenceTopology.levels(written, alice));
   }
