@@ -37,6 +37,16 @@ public interface ClusterView {
     return Optional.empty();
   }
 
+  /**
+   * Whether a person has asked for the stop of a VM, so that its guest may take any time to shut
+   * down. Returns immediately.
+   *
+   * @param rule the scheduler's rule that caused the stop
+   */
+  default boolean isStopRequested(ResourceId vm, String rule) {
+    return false;
+  }
+
   /** The local copy of the cluster state. Returns immediately. */
   default ClusterRecord record() {
     return ClusterRecord.EMPTY;

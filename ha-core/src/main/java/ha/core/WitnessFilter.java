@@ -140,6 +140,7 @@ final class WitnessFilter {
       case Change.AttributeSet _,
           Change.AttributeOrdered _,
           Change.OperationEnded _,
+          Change.FoundRunning _,
           Change.Remarked _ ->
           new Change.AttributeSet(change.version(), "", Optional.empty());
     };

@@ -24,6 +24,7 @@ import ha.policy.facts.LostTickets;
 import ha.policy.facts.NodeStateReader;
 import ha.policy.facts.OrphanDefinitions;
 import ha.policy.facts.RecordedOperations;
+import ha.policy.facts.SecondCopies;
 import ha.policy.ordering.ColocationOrderings;
 import ha.policy.ordering.ConstraintOrderings;
 import ha.policy.ordering.ContainerOrderings;
@@ -106,6 +107,7 @@ public final class Scheduler {
     NodeStateReader.ignoreStandby(facts, ignoredStandby);
     DefinedResources.read(facts);
     OrphanDefinitions.read(facts);
+    SecondCopies.read(facts);
     HistoryReader.read(facts);
     RecordedOperations.read(facts, endangered);
     LostTickets.read(facts);

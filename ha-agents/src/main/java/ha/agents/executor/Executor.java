@@ -15,6 +15,7 @@ import ha.agents.command.MonoClock;
 import ha.agents.command.Pressure;
 import ha.agents.executor.OperationResult.Finished;
 import ha.agents.executor.OperationResult.Forcing;
+import ha.agents.vm.GuestShutdown;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.OperationKey;
@@ -80,6 +81,14 @@ public final class Executor implements AutoCloseable {
   /** Queues an operation. Submit each request only once. */
   public void run(OperationRequest request) {
     post(new ExecutorEvent.Requested(request));
+  }
+
+  /**
+   * Probes a resource that should be stopped here, and reports only {@link OperationResult.Found}.
+   * Does nothing while the resource has another operation or a recurring monitor.
+   */
+  public void search(PlannedAction.Operation probe) {
+    post(new ExecutorEvent.Searched(new OperationRequest("search", Term.NONE, probe, false)));
   }
 
   /**
@@ -264,7 +273,7 @@ public final class Executor implements AutoCloseable {
         settings.parameters().apply(action),
         vmStorage.contains(action.resource().base())
             ? VmStorageFlag.addedTo(action.environment())
-            : action.environment(),
+            : GuestShutdown.environment(action),
         limit,
         now().plus(limit),
         term,
@@ -308,6 +317,9 @@ public final class Executor implements AutoCloseable {
     private final OutputKeeper output = new OutputKeeper(settings.agents().settings().commands());
     private Optional<CompletionStage<?>> hanging = Optional.empty();
     private boolean released;
+
+    /** The job has left its first thread, so that endless attempts cannot fill the stack. */
+    private boolean detached;
 
     /**
      * @param own receives the next job for this thread, which avoids waking another thread
@@ -390,6 +402,17 @@ public final class Executor implements AutoCloseable {
     /** Takes the next escalation step of a stop, based on the agent's last result. */
     private void escalate(
         StopEscalation escalation, ResourceAgent agent, AgentCall stop, AgentResult last) {
+      if (last.equals(GuestShutdown.PENDING)) {
+        take(new ExecutorEvent.Lingered(job));
+        detached = true;
+        AgentThreads.begin(() ->
+            invoke(
+                agent,
+                stop.from(stop.clock().now()),
+                () -> true,
+                result -> escalate(escalation, agent, stop, result)));
+        return;
+      }
       Optional<Operation> next = escalation.next(last, hanging.isPresent());
       if (next.isEmpty()) {
         answered(agent, stop, escalation.result(), escalation.remark());
@@ -428,7 +451,7 @@ public final class Executor implements AutoCloseable {
     }
 
     private void next(ExecutorJob next) {
-      if (hanging.isEmpty() && own.isEmpty()) {
+      if (hanging.isEmpty() && !detached && own.isEmpty()) {
         own.add(next);
       } else {
         Executor.this.begin(next);

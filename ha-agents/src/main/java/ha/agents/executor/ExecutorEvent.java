@@ -15,6 +15,12 @@ public sealed interface ExecutorEvent {
   /** Queues an operation. */
   record Requested(OperationRequest request) implements ExecutorEvent {}
 
+  /** Runs a probe that no plan has requested, unless the resource has other operations. */
+  record Searched(OperationRequest probe) implements ExecutorEvent {}
+
+  /** The stop of this job waits for a guest without a time limit. */
+  record Lingered(ExecutorJob job) implements ExecutorEvent {}
+
   /** From now on, requests of an older term are refused. */
   record TermBegan(Term term) implements ExecutorEvent {}
 

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  *
  * @param number the sequence number, in order of arrival
  * @param recurring the recurring operation to which this run belongs, if any
- * @param repeat true for every run after the first
+ * @param repeat true for every run after the first, and for a search
  */
 public record ExecutorJob(
     OperationRequest request,

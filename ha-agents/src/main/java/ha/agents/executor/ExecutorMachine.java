@@ -93,6 +93,13 @@ public final class ExecutorMachine {
     effects.clear();
     switch (event) {
       case ExecutorEvent.Requested(OperationRequest request) -> accept(request);
+      case ExecutorEvent.Searched(OperationRequest probe) -> search(probe);
+      case ExecutorEvent.Lingered(ExecutorJob job) -> {
+        if (!queue(job).lingers) {
+          queue(job).lingers = true;
+          tell(new OperationResult.Lingering(job.request()));
+        }
+      }
       case ExecutorEvent.TermBegan(Term term) ->
           newestTerm = term.newerThan(newestTerm) ? term : newestTerm;
       case ExecutorEvent.RecurringCancelled(OperationKey key) ->
@@ -160,6 +167,13 @@ public final class ExecutorMachine {
       queue.recurring.add(recurring.get());
     }
     queue.waiting.add(new ExecutorJob(request, jobs++, now, recurring, false));
+  }
+
+  private void search(OperationRequest probe) {
+    ResourceQueue queue = queue(probe.resource());
+    if (!closed && queue.unused()) {
+      queue.waiting.add(new ExecutorJob(probe, jobs++, now, Optional.empty(), true));
+    }
   }
 
   private void cancel(ResourceQueue queue, RecurringOperation recurring) {
@@ -290,6 +304,7 @@ public final class ExecutorMachine {
   private void release(ResourceQueue queue, ExecutorJob job, Optional<String> hanging) {
     queue.running = Optional.empty();
     queue.begun = false;
+    queue.lingers = false;
     queue.hanging = hanging.map(operation -> new ResourceQueue.Hanging(operation, now));
     job.recurring().filter(r -> !r.cancelled() && !closed).ifPresent(r -> r.schedule(now));
   }
@@ -318,7 +333,9 @@ public final class ExecutorMachine {
       endMonitors(queue);
     }
     if (job.recurring().isEmpty()) {
-      if (!retryProbe(queue, job, result)) {
+      if (job.repeat() && result instanceof Ok) {
+        tell(new OperationResult.Found(queue.resource));
+      } else if (!job.repeat() && !retryProbe(queue, job, result)) {
         tell(finished);
       }
       return;

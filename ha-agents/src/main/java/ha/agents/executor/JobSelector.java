@@ -37,7 +37,7 @@ final class JobSelector {
   /** Must be called after a queue has changed. */
   void changed(ResourceQueue queue) {
     running.remove(queue.resource);
-    queue.running.ifPresent(job -> running.put(queue.resource, job));
+    queue.running.filter(_ -> !queue.lingers).ifPresent(job -> running.put(queue.resource, job));
     Optional.ofNullable(offered.remove(queue.resource)).ifPresent(inOrder::remove);
     queue
         .next()

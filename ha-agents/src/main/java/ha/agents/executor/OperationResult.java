@@ -58,6 +58,12 @@ public sealed interface OperationResult {
    */
   record Forcing(OperationRequest request, String why) implements OperationResult {}
 
+  /** A guest has not shut down in time, and its stop keeps waiting. The final result follows. */
+  record Lingering(OperationRequest request) implements OperationResult {}
+
+  /** A search has found the resource active. Its other results are not reported. */
+  record Found(ResourceId resource) implements OperationResult {}
+
   /** The agent was not called. */
   record Refused(OperationRequest request, String reason) implements OperationResult {
     public OperationRecord record() {

@@ -19,6 +19,9 @@ final class ResourceQueue {
   /** True once the running job's agent was called. A retried start asks for permission again. */
   boolean begun;
 
+  /** The running job waits for a guest without a time limit, and so must not occupy a slot. */
+  boolean lingers;
+
   /** An agent that hangs past its deadline. No other job may run until it returns. */
   Optional<Hanging> hanging = Optional.empty();
 

@@ -39,6 +39,9 @@ record DomainStop(
   AgentResult gracefully(ClusterView cluster, ResumePermit permit) throws InterruptedException {
     ShutdownEnd end = shutDown(cluster, permit);
     boolean qemuRuns = qemuRuns();
+    if (qemuRuns && end.result().equals(GuestShutdown.PENDING)) {
+      return end.result();
+    }
     return AgentResult.inOrder(
         () -> destroy(end.status()), () -> qemuRuns ? end.result() : AgentResult.OK);
   }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /**
  * A runtime drop-in for a unit that the cluster runs. It disables automatic restarts, and makes
@@ -14,9 +15,6 @@ record DropIn(Path directory) {
   // Drop-ins apply in order of file name across all directories (systemd.unit(5)). This name sorts
   // after the file that "systemctl edit" writes.
   private static final String FILE = "zzz-had.conf";
-
-  /** The name that daemons of format 1 used. Their files remain until the next boot. */
-  private static final String FORMER = "50-had.conf";
 
   private static final String TEXT =
       """
@@ -33,7 +31,7 @@ record DropIn(Path directory) {
 
   /** Returns true if the file was created or changed. */
   boolean write() throws IOException {
-    Path file = directory.resolve(FILE);
+    Path file = file();
     if (Files.exists(file) && Files.readString(file).equals(TEXT)) {
       return false;
     }
@@ -42,18 +40,25 @@ record DropIn(Path directory) {
     return true;
   }
 
-  /** Returns true if a file was deleted. */
+  Path file() {
+    return directory.resolve(FILE);
+  }
+
+  /** Returns true if the file was deleted. */
   boolean remove() throws IOException {
-    boolean ours = Files.deleteIfExists(directory.resolve(FILE));
-    boolean was = Files.deleteIfExists(directory.resolve(FORMER)) || ours;
-    if (was) {
-      try {
-        Files.deleteIfExists(directory);
-      } catch (DirectoryNotEmptyException e) {
-        // The unit has other drop-ins.
-        return true;
-      }
+    return delete(file());
+  }
+
+  /** Also deletes the directory, unless the unit has other drop-ins. */
+  static boolean delete(Path file) throws IOException {
+    if (!Files.deleteIfExists(file)) {
+      return false;
     }
-    return was;
+    try {
+      Files.deleteIfExists(Objects.requireNonNull(file.getParent()));
+      return true;
+    } catch (DirectoryNotEmptyException e) {
+      return true;
+    }
   }
 }

@@ -22,11 +22,9 @@ import ha.model.Durations;
 import ha.model.Shell;
 import ha.model.definition.AgentRef;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Manages one unit. The state comes from systemd, not from a command's exit code. */
 final class SystemdAgent implements ResourceAgent {
@@ -49,8 +47,12 @@ final class SystemdAgent implements ResourceAgent {
 
   SystemdAgent(AgentRef ref, Systemctl systemctl) {
     this.ref = ref;
-    this.unit = WITH_TYPE.matcher(ref.type()).matches() ? ref.type() : ref.type() + ".service";
+    this.unit = unitOf(ref);
     this.systemctl = systemctl;
+  }
+
+  static String unitOf(AgentRef ref) {
+    return WITH_TYPE.matcher(ref.type()).matches() ? ref.type() : ref.type() + ".service";
   }
 
   @Override
@@ -60,7 +62,7 @@ final class SystemdAgent implements ResourceAgent {
         "",
         "unit " + unit + " of systemd",
         "A systemd unit. It takes no parameters. While the cluster manages it, systemd does not"
-            + " restart it automatically.",
+            + " restart it automatically, and only the cluster can start it.",
         List.of(),
         AgentTable.actions(
             "start 100s, stop 100s, monitor 100s every 60s, reload 60s, validate-all 10s"),
@@ -218,27 +220,7 @@ final class SystemdAgent implements ResourceAgent {
 
   @Override
   public AgentResult validate(AgentCall call) throws InterruptedException {
-    return startable(call).then(state -> startedTwice(call, state));
-  }
-
-  private AgentResult startedTwice(AgentCall call, UnitState state) throws InterruptedException {
-    List<String> by = new ArrayList<>();
-    if (state.enablement().equals("enabled")) {
-      by.add(unit);
-    }
-    for (String service : state.startedBy()) {
-      if (see(call, service) instanceof Seen.Known(UnitState other) && other.enabled()) {
-        by.add(service);
-      }
-    }
-    return by.isEmpty()
-        ? AgentResult.OK
-        : new Ok(
-            true,
-            "the resource is interrupted at every boot, because systemd also starts "
-                + unit
-                + "; run systemctl disable "
-                + by.stream().map(Shell::word).collect(Collectors.joining(" ")));
+    return startable(call).problem();
   }
 
   private AgentResult act(AgentCall call, String verb) throws InterruptedException {

@@ -111,6 +111,8 @@ final class VirtualExecutor {
           case Finished f -> name(f.request()) + ": " + f.result().getClass().getSimpleName();
           case Excused e -> name(e.request()) + ": excused";
           case Forcing f -> name(f.request()) + ": forcing";
+          case OperationResult.Lingering l -> name(l.request()) + ": lingering";
+          case OperationResult.Found f -> "found " + f.resource();
           case Refused r -> name(r.request()) + ": " + r.reason();
           case Unsolicited u -> "nobody ordered to hear that " + u.resource() + " has ended";
         });

@@ -1,9 +1,11 @@
 package ha.agents.libvirt;
 
+import ha.agents.AgentCall;
 import ha.agents.AttributeSink;
 import ha.agents.Calls;
 import ha.agents.ClusterView;
 import ha.agents.Operation;
+import ha.agents.vm.GuestShutdown;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -18,11 +20,14 @@ import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.Position;
 import ha.model.vm.MigrationProgress;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** A cluster that can shut down, or cancel a migration as soon as it reports a remaining time. */
 public final class CancelingCluster implements ClusterView {
+  public volatile boolean stopRequested;
   volatile boolean cancelOnProgress;
   volatile boolean cutOffOnProgress;
   public volatile Optional<MonoTime> shutdown = Optional.empty();
@@ -96,5 +101,32 @@ public final class CancelingCluster implements ClusterView {
       @Override
       public void promotionScore(ResourceId resource, Optional<Score> score) {}
     };
+  }
+
+  @Override
+  public boolean isStopRequested(ResourceId vm, String rule) {
+    return stopRequested;
+  }
+
+  /** The stop as the executor passes it to the agent. */
+  public static AgentCall planned(AgentCall stop, Map<String, String> variables) {
+    TreeMap<String, String> environment = new TreeMap<>(variables);
+    environment.put(GuestShutdown.RULE, "target-role");
+    return new AgentCall(
+        stop.resource(),
+        stop.agent(),
+        stop.operation(),
+        stop.interval(),
+        stop.parameters(),
+        environment,
+        stop.timeout(),
+        stop.deadline(),
+        stop.term(),
+        stop.node(),
+        stop.migrationSource(),
+        stop.migrationTarget(),
+        stop.attributes(),
+        stop.commands(),
+        stop.clock());
   }
 }

@@ -17,6 +17,7 @@ import ha.agents.executor.ExecutorSettings;
 import ha.agents.executor.OperationResult;
 import ha.agents.executor.PlainOrders;
 import ha.model.NodeName;
+import ha.model.definition.AgentRef;
 import ha.model.plan.PlannedAction;
 import ha.testing.Needs;
 import ha.testing.NeedsRoot;
@@ -133,8 +134,12 @@ class RealSystemdTest extends AgentContract {
 
   @Override
   protected Agents agents() {
-    Systemctl systemctl = new Systemctl(program(), Map.of("XDG_RUNTIME_DIR", RUNTIME), units());
-    return Agents.of(List.of(new SystemdProvider(systemctl)), Calls.agents(directory).settings());
+    return Agents.of(
+        List.of(new SystemdProvider(client(units()))), Calls.agents(directory).settings());
+  }
+
+  private static Systemctl client(Path dropIns) {
+    return new Systemctl(program(), Map.of("XDG_RUNTIME_DIR", RUNTIME), dropIns);
   }
 
   private AgentResult perform(String unit, Operation operation) throws InterruptedException {
@@ -155,7 +160,6 @@ class RealSystemdTest extends AgentContract {
     unit("edited", "ExecStart=/bin/sleep 1000");
     Path edits = Files.createDirectories(units().resolve("edited.service.d"));
     Files.writeString(edits.resolve("override.conf"), "[Service]\nRestart=always\nNice=5\n");
-    Files.writeString(edits.resolve("50-had.conf"), "[Service]\nRestart=no\n");
 
     assertThat(perform("edited", Operation.START)).isEqualTo(AgentResult.OK);
 
@@ -272,22 +276,32 @@ class RealSystemdTest extends AgentContract {
     assertThat(perform("leisurely", Operation.STOP)).isEqualTo(AgentResult.OK);
   }
 
-  /** A Debian generator does this for each database. */
   @Test
-  void reportsAUnitThatAnotherStartsAtBoot() throws Exception {
-    unit("databases", "ExecStart=/bin/true");
-    unit("database", "ExecStart=/bin/sleep 1000");
-    startedWith("default.target", "databases.service");
-    startedWith("databases.service", "database.service");
-    assertThat(systemctl("daemon-reload").waitFor()).isZero();
+  void onlyTheClusterStartsAGuardedUnit() throws Exception {
+    unit("guarded", "ExecStart=/bin/sleep 1000");
+    assertThat(systemctl("start", "guarded").waitFor()).isZero();
+    List<AgentRef> managed = List.of(AgentRef.parse("systemd:guarded"));
+    // The condition needs a path that is the same inside the namespaces.
+    Systemctl client = client(Files.createDirectories(directory.resolve("runtime")));
+    UnitGuards guards = new UnitGuards(units(), client, Calls.agents(directory).settings());
+    SystemdAgent agent = new SystemdAgent(managed.getFirst(), client);
+    Calls calls = new Calls("systemd:guarded", "guarded");
 
-    assertThat(perform("database", Operation.VALIDATE).reason())
-        .endsWith("run systemctl disable databases.service");
+    guards.update(managed, managed);
+    assertThat(stateAfter("restart")).as("found running").isEqualTo("ActiveState=active");
+    assertThat(agent.perform(calls.of(Operation.STOP))).isEqualTo(AgentResult.OK);
+    assertThat(stateAfter("start")).isEqualTo("ActiveState=inactive");
+    assertThat(agent.perform(calls.of(Operation.START))).isEqualTo(AgentResult.OK);
+    assertThat(stateAfter("restart")).isEqualTo("ActiveState=active");
+    assertThat(agent.perform(calls.of(Operation.STOP))).isEqualTo(AgentResult.OK);
+
+    guards.update(List.of(), List.of());
+    assertThat(stateAfter("start")).isEqualTo("ActiveState=active");
   }
 
-  private static void startedWith(String unit, String other) throws IOException {
-    Path wants = Files.createDirectories(units().resolve(unit + ".wants"));
-    Files.createSymbolicLink(wants.resolve(other), Path.of("..", other));
+  private static String stateAfter(String verb) throws Exception {
+    assertThat(systemctl(verb, "guarded").waitFor()).isZero();
+    return property("guarded", "ActiveState");
   }
 
   @Test

@@ -12,6 +12,8 @@ import ha.agents.AgentResult.Unknown;
 import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.agents.Operation;
+import ha.model.definition.AgentRef;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -88,30 +90,25 @@ class SystemdAgentTest extends AgentContract {
     assertThat(systemd().calls()).noneMatch(c -> c.contains(" start "));
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "enabled, multi-user.target, systemctl disable web.service",
-    "enabled-runtime, web-all.service, systemctl disable web-all.service",
-    "enabled-runtime, multi-user.target, ''",
-    "static, other.service, ''"
-  })
-  void validationReportsWhatElseStartsTheUnit(String enabled, String wanted, String remedy)
-      throws Exception {
-    systemd().say("enabled", enabled);
-    systemd().say("wanted", wanted);
-    AgentResult result = perform(Operation.VALIDATE);
-    assertThat(result).isInstanceOf(AgentResult.Ok.class);
-    assertThat(result.reason()).endsWith(remedy);
-    assertThat(result.reason().isEmpty()).isEqualTo(remedy.isEmpty());
-  }
-
-  /** Its links are still created at each boot. */
   @Test
-  void aServiceThatIsDisabledStartsNothing() throws Exception {
-    systemd().say("enabled", "enabled-runtime");
-    systemd().say("wanted", "web-all.service");
-    systemd().say("all", "disabled");
-    assertThat(perform(Operation.VALIDATE)).isEqualTo(AgentResult.OK);
+  void aGuardStaysUntilItsUnitLeavesTheConfiguration() throws Exception {
+    Path permanent = Files.createDirectories(directory.resolve("permanent"));
+    Files.createDirectories(systemd().systemctl().dropIns());
+    UnitGuards guards =
+        new UnitGuards(permanent, systemd().systemctl(), Calls.agents(directory).settings());
+    List<AgentRef> agents = List.of(AgentRef.parse("systemd:web"), AgentRef.parse("dummy"));
+
+    guards.update(agents, agents);
+    guards.update(List.of(), agents);
+    assertThat(permanent.toFile().list()).containsExactly("web.service.d");
+    assertThat(permanent.resolve("web.service.d/zzz-had-guard.conf"))
+        .content()
+        .contains("ConditionPathExists=" + dropIn());
+    assertThat(dropIn()).doesNotExist();
+    assertThat(systemd().calls()).containsOnlyOnce("daemon-reload");
+
+    guards.update(List.of(), List.of());
+    assertThat(permanent).isEmptyDirectory();
   }
 
   @Test

@@ -2,13 +2,16 @@ package ha.agents.xen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentSettings;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.command.MonoClock;
 import ha.agents.libvirt.CancelingCluster;
+import ha.agents.vm.GuestShutdown;
 import ha.model.event.GuestEvents.GuestPoweredOff;
+import ha.model.plan.SecondCopy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -78,6 +81,24 @@ final class XenGuestTest {
     });
     assertThat(run(Operation.STOP)).isEqualTo(AgentResult.OK);
     assertThat(xen.asked).contains("xl destroy 1").hasSizeLessThan(15);
+  }
+
+  @Test
+  void aRequestedStopLeavesASlowGuestRunningButASecondCopyIsDestroyed() throws Exception {
+    run(Operation.START);
+    xen.heedsShutdown = false;
+    cluster.stopRequested = true;
+    XenAgent agent = new XenAgent(AgentSettings.of(root.resolve("run"), root).with(cluster), root);
+    AgentCall stop = calls.of(Operation.STOP, Duration.ofSeconds(2));
+    assertThat(agent.perform(CancelingCluster.planned(stop, Map.of())))
+        .isEqualTo(GuestShutdown.PENDING);
+    assertThat(xen.asked).doesNotContain("xl destroy 1");
+
+    xen.asked.clear();
+    AgentCall copy =
+        CancelingCluster.planned(calls.of(Operation.STOP), Map.of(SecondCopy.VARIABLE, "true"));
+    assertThat(agent.perform(copy)).isEqualTo(AgentResult.OK);
+    assertThat(xen.asked).contains("xl destroy 1").noneMatch(call -> call.contains("shutdown"));
   }
 
   @Test

@@ -272,6 +272,7 @@ public final class Controller {
       }
       case CoreEvent.Inherited e -> local.inherit(e, step);
       case CoreEvent.OperationRemarked e -> local.reportRemark(e.remark(), step);
+      case CoreEvent.FoundRunning e -> local.reportFound(e.resource(), step);
       case CoreEvent.StopForced e -> local.reportForcedStop(e.resource(), e.why(), step);
       case CoreEvent.AttributeSet e -> local.setAttribute(e, step);
       case CoreEvent.AttributeOrdered e -> local.requestAttributeChange(e, step);

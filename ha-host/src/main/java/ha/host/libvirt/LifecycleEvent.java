@@ -20,6 +20,10 @@ public record LifecycleEvent(String domain, String change) {
     return change.equals("Shutdown Finished after guest request");
   }
 
+  public boolean isStart() {
+    return change.startsWith("Started");
+  }
+
   public boolean isResume() {
     return change.startsWith("Resumed");
   }

@@ -5,6 +5,7 @@ import ha.host.VmCounters;
 import ha.host.drbd.DrbdDriver;
 import ha.host.libvirt.DomainStats;
 import ha.host.libvirt.LibvirtDriver;
+import ha.host.libvirt.LifecycleEvent;
 import ha.host.xen.Domain;
 import ha.host.xen.XenDriver;
 import ha.model.MonoTime;
@@ -45,6 +46,20 @@ public final class HostView {
 
   public ToolView<Map<String, DomainStats>> libvirt(LibvirtDriver driver) {
     return libvirt.computeIfAbsent(driver, _ -> new ToolView<>(driver.events(), clock));
+  }
+
+  public GuestList xenGuests() {
+    return new GuestList(
+        xen,
+        XenDriver.XL.domains().map(all -> all.stream().map(Domain::name).toList()),
+        line -> line.contains(XenDriver.DOMAIN_CREATED));
+  }
+
+  public GuestList libvirtGuests(LibvirtDriver driver) {
+    return new GuestList(
+        libvirt(driver),
+        driver.activeNames(),
+        line -> LifecycleEvent.parse(line).filter(e -> e.isStart() || e.isResume()).isPresent());
   }
 
   /** Empty if unknown. */

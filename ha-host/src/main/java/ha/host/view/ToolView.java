@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,7 @@ public final class ToolView<T> {
 
   // Guarded by this.
   private final Map<ResourceId, Subscriber> subscribers = new TreeMap<>();
+  private final List<Consumer<String>> listeners = new ArrayList<>();
 
   /** For each resource, the number of the latest reading that is too old for it. */
   private final Map<ResourceId, Long> lastOutdated = new HashMap<>();
@@ -87,15 +89,40 @@ public final class ToolView<T> {
   public synchronized Following watch(
       ResourceId resource, Commands commands, Predicate<String> concerns, Runnable notification) {
     Subscriber subscriber = new Subscriber(concerns, notification);
-    if (subscribers.isEmpty()) {
-      events = commands.follow(command(eventCommand), this::onEvent);
-    }
+    open(commands);
     subscribers.put(resource, subscriber);
     return () -> remove(resource, subscriber);
   }
 
+  /** Passes each line of the event stream to {@code listener}, which must not block. */
+  synchronized Following listen(Commands commands, Consumer<String> listener) {
+    open(commands);
+    listeners.add(listener);
+    return () -> remove(listener);
+  }
+
+  private boolean isUnused() {
+    return subscribers.isEmpty() && listeners.isEmpty();
+  }
+
+  private void open(Commands commands) {
+    if (isUnused()) {
+      events = commands.follow(command(eventCommand), this::onEvent);
+    }
+  }
+
+  private synchronized void remove(Consumer<String> listener) {
+    listeners.remove(listener);
+    closeIfUnused();
+  }
+
   private synchronized void remove(ResourceId resource, Subscriber subscriber) {
-    if (subscribers.remove(resource, subscriber) && subscribers.isEmpty()) {
+    subscribers.remove(resource, subscriber);
+    closeIfUnused();
+  }
+
+  private void closeIfUnused() {
+    if (isUnused()) {
       events.close();
       events = Following.NONE;
     }
@@ -104,6 +131,7 @@ public final class ToolView<T> {
   private void onEvent(String line) {
     List<Runnable> notifications = new ArrayList<>();
     synchronized (this) {
+      listeners.forEach(listener -> notifications.add(() -> listener.accept(line)));
       subscribers.forEach((resource, subscriber) -> {
         if (subscriber.concerns.test(line)) {
           outdate(resource, true);
@@ -212,7 +240,8 @@ public final class ToolView<T> {
   synchronized Optional<Reading<T>> latest() {
     return Optional.ofNullable(last)
         .filter(reading ->
-            events.isRunning()
+            !subscribers.isEmpty()
+                && events.isRunning()
                 && reading.number() > queriesAtLastChange
                 && clock.now().before(reading.began().plus(MAX_AGE)));
   }
@@ -222,7 +251,7 @@ public final class ToolView<T> {
     return Optional.ofNullable(last).filter(_ -> !subscribers.isEmpty());
   }
 
-  private static Command command(List<String> words) {
+  static Command command(List<String> words) {
     return Command.of(words, ToolEnvironment.VARIABLES).forParsing();
   }
 }

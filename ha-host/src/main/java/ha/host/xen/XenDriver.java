@@ -22,6 +22,9 @@ public final class XenDriver implements HypervisorDriver {
   public static final String PROGRAM = "xl";
   public static final XenDriver XL = new XenDriver();
 
+  /** The line of {@link #events} for a new domain. */
+  public static final String DOMAIN_CREATED = "@introduceDomain";
+
   /** Xen's libraries log "LIBRARY: error: FILE:LINE:FUNCTION: MESSAGE". */
   private static final Pattern ERROR_PREFIX = Pattern.compile("^\\w+: error: (\\S+:\\d+:\\w+: )?");
 
@@ -50,7 +53,7 @@ public final class XenDriver implements HypervisorDriver {
 
   /** Prints a line at its start, and whenever any domain shuts down, crashes or is destroyed. */
   public List<String> events() {
-    return List.of("xenstore-watch", "@releaseDomain");
+    return List.of("xenstore-watch", DOMAIN_CREATED, "@releaseDomain");
   }
 
   /** Prints a line at its start, and at each change of the key that asks a guest to suspend. */

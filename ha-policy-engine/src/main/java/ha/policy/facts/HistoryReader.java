@@ -121,7 +121,7 @@ public final class HistoryReader {
     for (Map.Entry<ResourceId, List<OperationRecord>> entry : byResource.entrySet()) {
       List<OperationRecord> operations = entry.getValue();
       operations.sort(HistoryReader::byAge);
-      if ((isDoubtfulReplica(operations) || isDoubtfulVm(operations))
+      if ((isDoubtfulReplica(operations) || isDoubtful(node, entry.getKey(), operations))
           && !isPacemakers(node.attributes)) {
         readLast.add(() -> resource(node, entry.getKey(), operations));
       } else {
@@ -140,6 +140,10 @@ public final class HistoryReader {
         && OperationOutcome.of(first) == OperationOutcome.FAILED
         && first.agent().has(AgentTrait.DRBD)
         && operations.stream().noneMatch(op -> op.operation().equals("start"));
+  }
+
+  private boolean isDoubtful(Node node, ResourceId id, List<OperationRecord> operations) {
+    return SecondCopies.isOn(facts, id, node) || isDoubtfulVm(operations);
   }
 
   /** Whether only a probe that failed or had no answer suggests a copy of a VM. */
@@ -221,7 +225,7 @@ public final class HistoryReader {
       known(r, node);
     }
     RecurringOperations.read(facts, r, node, operations, reader::expired);
-    settle(r, node, role.orElse(Role.STOPPED), reader, isDoubtfulVm(operations));
+    settle(r, node, role.orElse(Role.STOPPED), reader, isDoubtful(node, id, operations));
     r.targetRole.ifPresent(target -> {
       boolean limits = target == Role.STOPPED || target == Role.UNPROMOTED;
       if (limits && r.next.map(next -> target.compareTo(next.role()) < 0).orElse(true)) {
@@ -272,7 +276,10 @@ public final class HistoryReader {
     if (!active && reader.danglingMigration()) {
       r.dangling.add(node);
     }
-    if (active && doubtful && isSpare(r, node, reader.onFail())) {
+    // A probe that finds a second copy has not failed.
+    OnFail onFail =
+        r.secondCopies.contains(node) ? reader.onFail().or(OnFail.RESTART) : reader.onFail();
+    if (active && doubtful && isSpare(r, node, onFail)) {
       r.doubtful.add(node);
       active = false;
     }

@@ -123,8 +123,13 @@ public final class Resource {
   public final Set<Node> known = new LinkedHashSet<>();
   public final List<Node> dangling = new ArrayList<>();
 
-  /** The nodes that may have a useless copy of this VM, while it runs on another node. */
+  /** The nodes that may have a useless copy of this resource, while it runs on another node. */
   public final List<Node> doubtful = new ArrayList<>(0);
+
+  /**
+   * The nodes on which it runs although the cluster has not started it; see {@link SecondCopies}.
+   */
+  public final List<Node> secondCopies = new ArrayList<>(0);
 
   public final Map<Node, String> historyIds = new TreeMap<>((a, b) -> a.index - b.index);
   public @Nullable Node partialSource;

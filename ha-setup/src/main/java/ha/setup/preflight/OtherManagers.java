@@ -1,5 +1,6 @@
 package ha.setup.preflight;
 
+import ha.agents.service.UnitGuards;
 import ha.agents.service.UnitState;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
@@ -165,7 +166,7 @@ public final class OtherManagers {
         if ((boots || runs) && manager.matters(resources)) {
           found.add(manager(manager, runs));
         }
-      } else if (boots) {
+      } else if (boots && !isGuarded(names.get(i), resources)) {
         List<String> of = managed.getOrDefault(names.get(i), List.of());
         found.add(startedTwice(names.get(i), of, state.orElseThrow()));
       } else if (state.filter(s -> s.load().equals("not-found")).isPresent()) {
@@ -173,6 +174,11 @@ public final class OtherManagers {
       }
     }
     return found;
+  }
+
+  private static boolean isGuarded(String unit, List<Primitive> resources) {
+    return resources.stream()
+        .anyMatch(r -> UnitGuards.applyTo(r.agent()) && units(r).anyMatch(unit::equals));
   }
 
   /** The units of OCF agents are only guessed, so those may be missing. */

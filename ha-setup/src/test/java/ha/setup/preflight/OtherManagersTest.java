@@ -117,13 +117,22 @@ class OtherManagersTest {
                 """
                 cluster: {name: shop}
                 nodes: {alice: {links: [10.0.0.1]}, bob: {links: [10.0.0.2]}}
-                resources: {site: {agent: "systemd:nginx"}}
+                resources: {site: {agent: "lsb:nginx"}}
                 """))
         .singleElement()
         .satisfies(c -> {
           assertThat(c.cause()).contains("nginx.service at boot").endsWith("as site");
           assertThat(c.remedy()).isEqualTo("systemctl disable nginx.service");
         });
+    assertThat(
+            found(
+                """
+                cluster: {name: shop}
+                nodes: {alice: {links: [10.0.0.1]}, bob: {links: [10.0.0.2]}}
+                resources: {site: {agent: "systemd:nginx"}}
+                """))
+        .as("the daemon guards a systemd unit")
+        .isEmpty();
   }
 
   @Test

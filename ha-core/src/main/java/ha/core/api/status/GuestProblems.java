@@ -1,6 +1,8 @@
 package ha.core.api.status;
 
 import ha.api.StatusProblem;
+import ha.core.controller.state.InFlight;
+import ha.core.controller.state.NodeReport;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AgentTrait;
@@ -53,6 +55,36 @@ public final class GuestProblems {
                               + " run"))
           .subject(disk);
     }
+  }
+
+  /** A requested stop has outlasted its timeout, because the guest has not shut down. */
+  public record VmShutdownPending(ResourceId resource, NodeName node) implements ProblemKind {
+    @Override
+    public Message message() {
+      return Message.of(resource + " has not finished its shutdown on " + node)
+          .next("the cluster keeps waiting, and does not power the guest off")
+          .fixes(
+              Fix.hactl("vm", "stop", resource, "--force")
+                  .after("if the guest hangs or ignores the power button, run"))
+          .needsAction(true);
+    }
+  }
+
+  static List<StatusProblem> pendingShutdowns(Map<NodeName, NodeReport> reports, Instant now) {
+    return reports.values().stream()
+        .flatMap(report -> report.inFlight().stream())
+        .filter(stop ->
+            stop.operation().equals("stop")
+                && stop.agent().has(AgentTrait.VIRTUAL_MACHINE)
+                && stop.since().plus(stop.action().timeout()).isBefore(now))
+        .map(InFlight::action)
+        .map(stop ->
+            StatusProblem.of(
+                Severity.WARNING,
+                Optional.of(stop.base()),
+                Optional.of(stop.node()),
+                new VmShutdownPending(stop.base(), stop.node())))
+        .toList();
   }
 
   /** See {@link FrozenGuest}. */

@@ -117,5 +117,8 @@ public sealed interface ControllerMessage {
 
     /** The node wants to leave. */
     record LeaveAsked(long version) implements Change {}
+
+    /** A resource seems to run although the history shows it stopped. Needs format 11. */
+    record FoundRunning(long version, ResourceId resource) implements Change {}
   }
 }

@@ -81,6 +81,9 @@ public sealed interface CoreEvent {
   /** A note about a local operation, in addition to its result. */
   record OperationRemarked(OperationNote remark) implements ForController {}
 
+  /** A search outside any plan has found a resource running that should be stopped here. */
+  record FoundRunning(ResourceId resource) implements ForController {}
+
   /** A local stop has failed and is being retried with force. */
   record StopForced(ResourceId resource, String why) implements ForController {}
 

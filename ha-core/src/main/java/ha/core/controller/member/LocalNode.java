@@ -321,6 +321,13 @@ public final class LocalNode {
     changed(new Change.Remarked(++version, remark), step);
   }
 
+  /** The search repeats, so nothing is kept for a later leader. */
+  public void reportFound(ResourceId resource, Step step) {
+    if (leader.isPresent()) {
+      changed(new Change.FoundRunning(++version, resource), step);
+    }
+  }
+
   /** Warns about possible fencing while an administrator still has time to react. */
   public void reportForcedStop(ResourceId resource, String why, Step step) {
     List<String> others =

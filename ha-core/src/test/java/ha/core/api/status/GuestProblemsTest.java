@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.Alert;
 import ha.api.StatusProblem;
 import ha.core.api.InlineVmSamples;
+import ha.core.controller.state.InFlight;
+import ha.core.controller.state.NodeReport;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
+import ha.model.definition.AgentRef;
 import ha.model.definition.AlertKind;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
@@ -16,9 +19,14 @@ import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
 import ha.model.outage.ServiceChange;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.Reason;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The status problem of a failed thaw. */
@@ -48,6 +56,41 @@ final class GuestProblemsTest {
         .contains("guest-not-thawed", "hactl restart web", "hactl vm set web freeze=false");
     assertThat(Alert.kindOf(problems.getFirst())).isEqualTo(AlertKind.ERROR);
     assertThat(afterReportBy("bob")).isEqualTo(problems);
+  }
+
+  @Test
+  void aStopThatOutlastsItsTimeoutIsReported() {
+    NodeName bob = new NodeName("bob");
+    var stop =
+        new PlannedAction.Operation(
+            WEB,
+            WEB,
+            AgentRef.parse("libvirt"),
+            "stop",
+            bob,
+            Duration.ZERO,
+            Duration.ofMinutes(3),
+            false,
+            0,
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            Optional.empty(),
+            Optional.empty(),
+            0,
+            true,
+            Reason.of("target-role", ""));
+    List<InFlight> running = List.of(new InFlight("1.1", Term.NONE, Instant.EPOCH, stop));
+    Map<NodeName, NodeReport> reports =
+        Map.of(
+            bob,
+            new NodeReport(1, List.of(), running, new TreeMap<>(), false, List.of(), List.of()));
+    assertThat(GuestProblems.pendingShutdowns(reports, Instant.EPOCH.plusSeconds(179))).isEmpty();
+    assertThat(GuestProblems.pendingShutdowns(reports, Instant.EPOCH.plusSeconds(181)))
+        .singleElement()
+        .extracting(StatusProblem::remedy)
+        .asString()
+        .contains("hactl vm stop web --force");
   }
 
   private List<StatusProblem> afterReportBy(String name) {

@@ -10,6 +10,7 @@ import ha.agents.executor.Executor;
 import ha.agents.executor.ExecutorSettings;
 import ha.agents.executor.OperationRequest;
 import ha.agents.executor.OperationResult;
+import ha.agents.service.UnitGuards;
 import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.core.controller.event.CoreEvent;
@@ -23,6 +24,7 @@ import ha.daemon.runtime.loop.WorkThread;
 import ha.fencing.watchdog.RealTimePriority;
 import ha.host.domain.TypedVms;
 import ha.host.domain.VmRenderer;
+import ha.host.schedule.DaemonTasks;
 import ha.host.schedule.TaskScheduler;
 import ha.host.view.HostView;
 import ha.model.MonoTime;
@@ -82,6 +84,8 @@ public final class AgentAdapter implements AutoCloseable {
 
   private volatile Optional<MonoTime> guestDeadline = Optional.empty();
   private final Prerequisites prerequisites;
+  private final CopySearch copies;
+  private final UnitGuardTask unitGuards;
   private final AtomicReference<Optional<Definitions>> newest =
       new AtomicReference<>(Optional.empty());
 
@@ -91,7 +95,8 @@ public final class AgentAdapter implements AutoCloseable {
    * @param fatal called on an unexpected exception
    * @throws IOException if the leftover operations cannot be determined
    */
-  public AgentAdapter(NodeConfig config, NodeHost host, Loop core, Consumer<Throwable> fatal)
+  public AgentAdapter(
+      NodeConfig config, NodeHost host, Loop core, DaemonTasks tasks, Consumer<Throwable> fatal)
       throws IOException {
     this.node = config.node();
     this.loop = core::post;
@@ -142,6 +147,20 @@ public final class AgentAdapter implements AutoCloseable {
             request -> journal.beginning(request.action()));
     executor.inherit(leftovers.stream().map(OrphanedResource::resource).toList());
     executor.inherit(arrivals.expected());
+    copies =
+        new CopySearch(
+            new CopySearch.SearchedNode(
+                node, view, settings.commands(), prerequisites::need, executor::search),
+            tasks);
+    unitGuards = unitGuards(settings, host, tasks);
+  }
+
+  private UnitGuardTask unitGuards(AgentSettings settings, NodeHost host, DaemonTasks tasks) {
+    return new UnitGuardTask(
+        node,
+        UnitGuards.of(host.root(), settings),
+        resource -> prerequisites.need(resource).isPresent(),
+        tasks);
   }
 
   /** Where this node's agents keep their files. */
@@ -221,6 +240,7 @@ public final class AgentAdapter implements AutoCloseable {
   public void expectMigration(ResourceId resource) {
     requests.execute(() -> {
       arrivals.expect(resource);
+      copies.mayRun(resource);
       executor.inherit(List.of(resource));
     });
   }
@@ -228,6 +248,7 @@ public final class AgentAdapter implements AutoCloseable {
   public void run(OperationRequest request) {
     requests.execute(() -> {
       if (!request.action().key().recurs()) {
+        copies.mayRun(request.action().resource());
         Thread.startVirtualThread(() -> reloadable.ask(request.action().agent()));
       }
       executor.run(request);
@@ -239,6 +260,13 @@ public final class AgentAdapter implements AutoCloseable {
         switch (result) {
           case OperationResult.Forcing f ->
               new CoreEvent.StopForced(f.request().action().resource(), f.why());
+          case OperationResult.Found f -> new CoreEvent.FoundRunning(f.resource());
+          case OperationResult.Lingering l ->
+              new CoreEvent.OperationRemarked(
+                  new OperationNote.Unusual(
+                      l.request().action().resource(),
+                      "stop",
+                      "the guest has not finished its shutdown; the cluster keeps waiting"));
           case OperationResult.Excused e ->
               new CoreEvent.OperationRemarked(
                   new OperationNote.TimedOut(e.request().action().resource(), e.result().reason()));
@@ -251,6 +279,10 @@ public final class AgentAdapter implements AutoCloseable {
         };
     if (result instanceof OperationResult.Finished f) {
       prerequisites.ended(f.request().action(), f.result(), () -> loop.accept(event));
+      copies.ended(f.request().action(), f.result());
+      if (f.request().action().key().probes() && UnitGuards.applyTo(f.request().action().agent())) {
+        unitGuards.runSoon();
+      }
     } else {
       loop.accept(event);
     }
@@ -292,6 +324,7 @@ public final class AgentAdapter implements AutoCloseable {
     requests.finish(Duration.ZERO);
     validating.shutdownNow();
     prerequisites.close();
+    copies.close();
     executor.close();
   }
 

@@ -62,6 +62,14 @@ public record ClusterFacts(
   }
 
   @Override
+  public boolean isStopRequested(ResourceId vm, String rule) {
+    return definitions
+        .get()
+        .filter(all -> new RequestedStops(self, all, state.get()).include(vm, rule))
+        .isPresent();
+  }
+
+  @Override
   public ClusterRecord record() {
     return state.get();
   }

@@ -350,6 +350,11 @@ final class Prerequisites {
     }
   }
 
+  /** The current agent input of a resource that has been probed on this node. */
+  synchronized Optional<Need> need(ResourceId resource) {
+    return Optional.ofNullable(needs.get(resource));
+  }
+
   private synchronized List<Need> allVms() {
     return needs.values().stream().filter(VmChecks::isVm).toList();
   }
