@@ -55,7 +55,9 @@ final class DomainFirmware {
       if (!(stopped instanceof AgentResult.Ok)) {
         return stopped;
       }
-      checkTpm(call, swtpm, new TpmState(device.get()));
+      TpmState state = new TpmState(device.get());
+      checkTpm(call, swtpm, state);
+      state.align();
       return swtpm.start(device.get(), system);
     } catch (IOException e) {
       return AgentResult.failed(

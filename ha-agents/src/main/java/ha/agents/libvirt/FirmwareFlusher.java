@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Flushes the firmware state of a running domain once per second, if it has changed. QEMU never
- * flushes UEFI variables, and swtpm can leave the end of its state in the page cache.
+ * flushes UEFI variables, and the state of a TPM needs its last good copy.
  */
 final class FirmwareFlusher implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(FirmwareFlusher.class);

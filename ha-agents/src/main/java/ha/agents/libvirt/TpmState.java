@@ -9,11 +9,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
  * The volume of a TPM. It starts with the state in swtpm's linear format. swtpm overwrites that in
- * place and does not always flush all of it, so the volume also has a last good copy.
+ * place, so the volume also has a last good copy.
  */
 public record TpmState(Path device) {
   private static final long MAGIC = 0x737774706d6c696eL;
@@ -21,6 +22,10 @@ public record TpmState(Path device) {
   private static final int FILE_ENTRY_BYTES = 12;
   private static final int HEADER_BYTES = 192;
   private static final int MAX_BYTES = 1 << 20;
+  private static final int PAGE_BYTES = 4096;
+
+  /** More than the permanent state of a TPM 2 can need. */
+  private static final int SECTION_BYTES = 256 << 10;
 
   /** The copy is preceded by its CRC-32C. */
   private static final long COPY = 2 << 20;
@@ -80,6 +85,37 @@ public record TpmState(Path device) {
         write(file, COPY, copy.putInt(checksum(state)).put(state).array());
       }
     }
+  }
+
+  /**
+   * Moves the permanent state to a page boundary, while no swtpm uses it. swtpm flushes each change
+   * before it answers the guest, but misses the end of a state that starts within a page. The large
+   * section keeps swtpm from moving it back. A crash leaves the old or the new place valid.
+   */
+  void align() throws IOException {
+    try (FileChannel file = openForWriting()) {
+      byte[] state = state(file, 0).orElseThrow(() -> new IOException(device + " has no TPM"));
+      ByteBuffer header = ByteBuffer.wrap(state).order(ByteOrder.LITTLE_ENDIAN);
+      int offset = header.getInt(FILE_TABLE);
+      int length = header.getInt(FILE_TABLE + Integer.BYTES);
+      int target = Math.ceilDiv(state.length, PAGE_BYTES) * PAGE_BYTES;
+      if (offset % PAGE_BYTES == 0
+          || hasOtherFiles(header)
+          || length > SECTION_BYTES
+          || target + 2 * SECTION_BYTES > MAX_BYTES) {
+        return;
+      }
+      write(file, target, Arrays.copyOfRange(state, offset, offset + length));
+      ByteBuffer entry = ByteBuffer.allocate(FILE_ENTRY_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+      write(file, FILE_TABLE, entry.putInt(target).putInt(length).putInt(SECTION_BYTES).array());
+    }
+  }
+
+  /** When swtpm deletes such a temporary file, it moves all later ones. */
+  private static boolean hasOtherFiles(ByteBuffer header) {
+    return IntStream.iterate(
+            FILE_TABLE + FILE_ENTRY_BYTES, at -> at < HEADER_BYTES, at -> at + FILE_ENTRY_BYTES)
+        .anyMatch(at -> header.getInt(at) != 0);
   }
 
   /** Replaces the state while no swtpm uses it. */

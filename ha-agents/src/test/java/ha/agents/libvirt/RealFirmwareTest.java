@@ -30,6 +30,8 @@ import ha.testing.Needs;
 import ha.testing.NeedsRoot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -157,12 +159,26 @@ final class RealFirmwareTest {
     TpmState state = new TpmState(device);
     byte[] initial = state.current().orElseThrow();
     assertThat(run(Operation.START)).isEqualTo(AgentResult.OK);
-    await().atMost(LONG).until(() -> !Arrays.equals(state.lastGoodCopy().orElse(initial), initial));
+    await()
+        .atMost(LONG)
+        .until(() ->
+            !Arrays.equals(permanent(state.lastGoodCopy().orElse(initial)), permanent(initial)));
+    assertThat(offset(state.current().orElseThrow()) % 4096)
+        .as("swtpm flushes all of a state that starts at a page boundary")
+        .isZero();
     assertThat(run(Operation.MONITOR)).isEqualTo(AgentResult.OK);
     assertThat(swtpm().orElseThrow().info().user()).contains("tss");
     assertThat(host.system().resolve("etc/apparmor.d/local/abstractions/libvirt-qemu"))
         .content()
         .containsOnlyOnce("/run/had-tpm/@{profile_name}.sock rw,");
+  }
+
+  private static int offset(byte[] state) {
+    return ByteBuffer.wrap(state).order(ByteOrder.LITTLE_ENDIAN).getInt(12);
+  }
+
+  private static byte[] permanent(byte[] state) {
+    return Arrays.copyOfRange(state, offset(state), state.length);
   }
 
   @Test
