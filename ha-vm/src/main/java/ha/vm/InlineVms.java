@@ -219,7 +219,12 @@ public final class InlineVms {
               .flatMap(e -> e.name().equals("devices") ? e.children().stream() : Stream.of(e))
               .map(element -> element.xml().replaceAll("\n *", ""));
     } else {
-      settings = definition.lines().map(line -> line.replaceAll("#.*|\\s", ""));
+      // Older definitions have their screen on a local TCP port.
+      settings =
+          definition
+              .lines()
+              .map(line -> line.replaceAll("#.*|\\s", ""))
+              .filter(line -> !line.matches("vnclisten=\"(127\\.0\\.0\\.1|unix:.*)\"|vncunused=0"));
     }
     return settings
         .filter(line -> !line.isEmpty())
