@@ -167,7 +167,7 @@ def cold_start(run):
 
 @scenario("standby", "core")
 def standby(run):
-    """hactl standby: its machines are live-migrated, volumes stop in order; unstandby: back by policy."""
+    """hactl standby: its machines are live-migrated, the file system stops, the replica stays; unstandby: back by policy."""
     running(run)
     lab = run.lab
     boots = {m: records.latest(m).boot for m in DOMAINS}
@@ -178,6 +178,7 @@ def standby(run):
     if lab.domains() != {"alice": sorted(DOMAINS), "bob": []}:
         raise LabError(f"domains: {lab.domains()}")
     lab.bob.must("! grep -q ' /srv/xen ' /proc/mounts")
+    lab.bob.must("grep -q 'ro:Secondary/Primary ds:UpToDate/UpToDate' /proc/drbd")
     record(run, "bob on standby")
     run.act("hactl unstandby bob")
     lab.hactl(lab.alice, f"unstandby bob --yes --timeout {10 * SLOWDOWN}min --reason lab", timeout=700 * SLOWDOWN)

@@ -14,6 +14,9 @@ import { signed } from "./signs.js";
 /** @type {(met: boolean, yes: string, no: string) => { met: boolean, text: string }} */
 const condition = (met, yes, no) => ({ met, text: met ? yes : no });
 
+/** A standby keeps these replicas, and a reboot stops them cleanly. @param {string} agent @param {string} state */
+const onlyReplicates = (agent, state) => /(^|:)drbd$/.test(agent) && state === "UNPROMOTED";
+
 /** @param {Job} job @param {string} node */
 const uses = ({ plan }, node) =>
   plan.steps.some(({ nodes }) => nodes.includes(node)) ||
@@ -72,7 +75,7 @@ export function MayReboot({ node, status, whatIf }) {
     ([, { jobs }]) => jobInterval(jobs),
   );
   const here = allResources(status)
-    .filter((r) => r.instances.some((i) => i.node === node.name))
+    .filter((r) => r.instances.some((i) => i.node === node.name && !onlyReplicates(r.agent, i.state)))
     .map(nameOf);
   const allManaged = allResources(status).every((resource) => resource.managed);
   const witness = status.witnesses.includes(node.name);
@@ -103,7 +106,7 @@ export function MayReboot({ node, status, whatIf }) {
           ),
           condition(
             !here.length,
-            "No resources run on this node",
+            "No services run on this node",
             `${counted(here.length, "resource")} still running on this node: ${some(here)}`,
           ),
           condition(

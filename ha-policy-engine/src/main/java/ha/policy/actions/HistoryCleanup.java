@@ -88,7 +88,7 @@ public final class HistoryCleanup {
   private static void forgetForeign(ActionGraph graph, DecisionFacts.History history) {
     Resource r = definedFor(history.resource());
     Node node = history.node();
-    boolean reached = node.available() || node.maintenance;
+    boolean reached = node.availableFor(r) || node.maintenance;
     if (!reached || !r.managed || r.failed) {
       return;
     }

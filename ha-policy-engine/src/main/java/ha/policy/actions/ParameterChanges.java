@@ -32,7 +32,7 @@ public final class ParameterChanges {
       boolean concerned =
           !r.orphan
               && r.active.contains(node)
-              && (node.available() || node.maintenance)
+              && (node.availableFor(r) || node.maintenance)
               && history.agent().equals(r.agent());
       if (concerned) {
         for (OperationRecord op : history.life()) {

@@ -128,7 +128,7 @@ public final class RecurringActions {
       String name = active.operation() + " of " + r.base();
       boolean there = r.active.contains(active.node()) && !r.orphan;
       if (there && (active.node().maintenance || inMaintenance(r))) {
-        if (looksAt(active.node())) {
+        if (looksAt(r, active.node())) {
           cancel(active, name + " is paused during maintenance", "stop");
         }
       } else if (definition.isEmpty() || !enabled(r, definition.get())) {
@@ -136,7 +136,7 @@ public final class RecurringActions {
         boolean placed = graph.assigned(r) != null || (r.isConnection() && r.inBundle());
         if (there
             && placed
-            && active.node().available()
+            && active.node().availableFor(r)
             && graph.facts.options.stopOrphanOperations()) {
           cancel(active, name + " is no longer configured", "stop");
           HistoryCleanup.changed(graph, r, active.node());
@@ -154,8 +154,8 @@ public final class RecurringActions {
   }
 
   /** No cancellation is needed on a node that will be evacuated or fenced. */
-  private boolean looksAt(Node node) {
-    return node.available() || (node.maintenance && !node.unclean && reached(node));
+  private boolean looksAt(Resource r, Node node) {
+    return node.availableFor(r) || (node.maintenance && !node.unclean && reached(node));
   }
 
   private boolean reached(Node node) {

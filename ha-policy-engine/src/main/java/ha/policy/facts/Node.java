@@ -1,7 +1,9 @@
 package ha.policy.facts;
 
 import ha.model.NodeName;
+import ha.model.definition.DrbdVolumes;
 import ha.model.definition.NodeDefinition;
+import ha.model.definition.ResourceDefinition;
 import ha.model.plan.Meaning.Unavailable;
 import ha.model.plan.Meaning.Unavailable.Because;
 import ha.model.snapshot.NodeState;
@@ -123,6 +125,29 @@ public final class Node {
   /** Whether the node may run resources. */
   public boolean available() {
     return online && !shutdown && !unclean && !standby && !maintenance && !pending;
+  }
+
+  /** Like {@link #available}, but a node in standby also keeps its replicas, unpromoted. */
+  public boolean availableFor(Resource r) {
+    return available() || (keepsReplicas() && isReplica(r));
+  }
+
+  /** Pacemaker's standby stops everything. So does a standby after a failure. */
+  private boolean keepsReplicas() {
+    return sound()
+        && !shutdown
+        && !standbyOnFail
+        && !maintenance
+        && !pending
+        && !HistoryReader.isPacemakers(attributes);
+  }
+
+  private static boolean isReplica(Resource r) {
+    Resource clone = r.cloneOf().orElse(r);
+    return clone.promotable
+        && clone.definition instanceof ResourceDefinition.Clone definition
+        && definition.child() instanceof ResourceDefinition.Primitive replica
+        && DrbdVolumes.isOne(replica);
   }
 
   /** The reason why the node may not run resources. Empty if it is available. */

@@ -86,7 +86,7 @@ public final class Retries {
   }
 
   private static boolean mustLeave(DecisionFacts facts, Resource r, Node node) {
-    return !node.available()
+    return !node.availableFor(r)
         || (r.failed && FailCounts.recorded(facts, r, node) >= r.migrationThreshold);
   }
 

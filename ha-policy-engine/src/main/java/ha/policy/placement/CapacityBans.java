@@ -34,7 +34,7 @@ final class CapacityBans {
     boolean someFitsAll = false;
     Node roomiest = null;
     for (Node node : PacemakerNodeSorting.of(places.facts.nodes)) {
-      if (node.available() && places.score(r, node) >= 0) {
+      if (node.availableFor(r) && places.score(r, node) >= 0) {
         someFitsAll |= places.room(node).fits(all);
         if (roomiest == null
             || NodeCapacity.compareLeft(places.room(node), places.room(roomiest)) < 0) {

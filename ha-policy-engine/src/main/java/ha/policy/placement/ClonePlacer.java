@@ -17,7 +17,7 @@ record ClonePlacer(Placements places, Placer placer, PreferenceMerger merger) {
     int available = 0;
     for (Node node : places.facts.nodes) {
       places.of(clone).instancesOn[node.index] = 0;
-      if (places.allows(clone, node) && node.available()) {
+      if (places.allows(clone, node) && node.availableFor(clone)) {
         available++;
       }
     }
@@ -71,7 +71,7 @@ record ClonePlacer(Placements places, Placer placer, PreferenceMerger merger) {
     if (node == null
         || !places.of(instance).provisional
         || instance.anyFailed()
-        || !node.available()) {
+        || !node.availableFor(clone)) {
       return null;
     }
     boolean room =
@@ -113,7 +113,7 @@ record ClonePlacer(Placements places, Placer placer, PreferenceMerger merger) {
       return new Sentence(
           instance.base() + " has more instances than configured (" + clone.limits.all() + ")");
     }
-    if (!node.available()) {
+    if (!node.availableFor(clone)) {
       return node.unavailability().orElseThrow();
     }
     if (places.score(clone, node) < 0) {

@@ -66,7 +66,7 @@ final class InstanceComparator implements Comparator<Resource> {
   private int best(Resource instance) {
     int best = -Scores.INFINITY;
     for (Node node : places.facts.nodes) {
-      if (places.allows(instance, node) && node.available()) {
+      if (places.allows(instance, node) && node.availableFor(instance)) {
         best = Math.max(best, places.score(instance, node));
       }
     }

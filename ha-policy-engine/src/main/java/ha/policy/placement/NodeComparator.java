@@ -16,20 +16,22 @@ import org.jspecify.annotations.Nullable;
 final class NodeComparator implements Comparator<Node> {
   private final Placements places;
   private final PlacementStrategy strategy;
+  private final Resource resource;
   private final Scores scores;
   private final @Nullable Node active;
 
   /** The scores need not belong to a resource. */
-  NodeComparator(Placements places, Scores scores, @Nullable Node active) {
+  NodeComparator(Placements places, Resource r, @Nullable Node active) {
     this.places = places;
     this.strategy = places.facts.options.strategy();
-    this.scores = scores;
+    this.resource = r;
+    this.scores = places.scores(r);
     this.active = active;
   }
 
   /** The best allowed node, or null if no node is allowed. */
   static @Nullable Node best(Placements places, Resource r, @Nullable Node active) {
-    NodeComparator order = new NodeComparator(places, places.scores(r), active);
+    NodeComparator order = new NodeComparator(places, r, active);
     Node best = null;
     for (Node node : places.facts.nodes) {
       if (places.allows(r, node) && (best == null || order.compare(node, best) < 0)) {
@@ -47,7 +49,7 @@ final class NodeComparator implements Comparator<Node> {
         nodes.add(node);
       }
     }
-    nodes.sort(new NodeComparator(places, places.scores(r), null));
+    nodes.sort(new NodeComparator(places, r, null));
     return nodes;
   }
 
@@ -68,6 +70,6 @@ final class NodeComparator implements Comparator<Node> {
 
   /** Less is better. */
   private int cost(Node node) {
-    return node.available() ? -scores.get(node.index) : Scores.INFINITY;
+    return node.availableFor(resource) ? -scores.get(node.index) : Scores.INFINITY;
   }
 }

@@ -243,7 +243,7 @@ public final class Placer {
     Node best = arrives(places, r) ? r.partialTarget : best(r, preferred);
     if (best == null
         || places.score(r, best) < 0
-        || !(best.available() || best.kind == Node.Kind.GUEST)) {
+        || !(best.availableFor(r) || best.kind == Node.Kind.GUEST)) {
       if (!places.of(r).becomes(Role.STOPPED)) {
         places
             .of(r)
@@ -279,16 +279,16 @@ public final class Placer {
       int score = places.score(r, preferred);
       boolean good =
           score >= 0
-              && preferred.available()
-              && (!best.available() || score >= places.score(r, best));
+              && preferred.availableFor(r)
+              && (!best.availableFor(r) || score >= places.score(r, best));
       if (good) {
         return preferred;
       }
     }
     boolean settled =
         current != null
-            && current.available()
-            && best.available()
+            && current.availableFor(r)
+            && best.availableFor(r)
             && places.score(r, best) > 0
             && places.score(r, current) == places.score(r, best)
             && !(r.unique && r.cloneOf().isPresent());

@@ -45,7 +45,7 @@ public record RetryPermits(Map<ResourceId, List<NodeName>> nodes) {
     Map<ResourceId, List<NodeName>> wider = new HashMap<>(nodes);
     for (Resource r : places.facts.primitives) {
       Node assigned = places.assigned(r);
-      if (assigned != null && assigned.available()) {
+      if (assigned != null && assigned.availableFor(r)) {
         continue;
       }
       List<NodeName> due =

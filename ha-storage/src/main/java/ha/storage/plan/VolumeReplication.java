@@ -52,7 +52,7 @@ public record VolumeReplication(
     }
     for (ManagedVolume.Backing replica : volume.replicas()) {
       if (size(replica).isEmpty() && request.node().orElse(replica.node()).equals(replica.node())) {
-        requireActive(replica.node());
+        preflight.host(replica.node());
         var replace =
             new VolumeRequest.ReplaceDisk(volume.name(), replica.node(), request.target());
         return Optional.of(
@@ -68,7 +68,7 @@ public record VolumeReplication(
       return Optional.empty();
     }
     for (NodeName node : holders) {
-      requireActive(node);
+      preflight.host(node);
     }
     return Optional.of(job(List.of(), VolumePlans.synchronize(volume), List.of()));
   }
@@ -152,7 +152,7 @@ public record VolumeReplication(
           "use --node " + Phrases.any(others));
     }
     NodeName node = request.node().orElse(others.getFirst());
-    requireActive(node);
+    preflight.host(node);
     Preflight.requireDisksOn(request.target(), List.of(node));
     List<NodeName> allowed =
         KnownVolumes.vmOn(volume, context)
@@ -165,14 +165,6 @@ public record VolumeReplication(
           "remove that key with hactl config edit");
     }
     return node;
-  }
-
-  private void requireActive(NodeName node) throws Refusal {
-    preflight.host(node);
-    if (context.isOnStandby(node)) {
-      throw Preflight.notReady(
-          node + " is in standby, so it cannot run a replica", Fix.hactl("unstandby", node));
-    }
   }
 
   private ManagedVolume allocated(ManagedVolume volume, NodeName node, List<ManagedVolume> old)

@@ -22,8 +22,8 @@ public record StandbyCommands(Context context) {
   @Command(
       name = "standby",
       description =
-          "Put a node in standby: its resources move to other nodes, and it runs no resources until"
-              + " you run 'hactl unstandby'.")
+          "Put a node in standby: its resources move to other nodes, and it runs only its DRBD"
+              + " replicas until you run 'hactl unstandby'.")
   public final class Standby implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 

@@ -97,7 +97,7 @@ public final class DrbdResolveCommand implements Callable<Integer> {
           "the replica on this node is promoted. First stop the resources that use it (hactl stop)."
               + " Do not live-migrate a VM, because the VM would continue to run on the other"
               + " node's data and corrupt that data",
-          "run 'hactl standby %s' and then 'hactl unstandby %s', so that the replica restarts without being promoted; then repeat this command"
+          "run 'hactl standby %s' to demote the replica, repeat this command, and then run 'hactl unstandby %s'"
               .formatted(here, here));
     }
     String reason = runner.requiredReason("why the data of " + here + " is discarded");

@@ -8,6 +8,7 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
+import ha.model.definition.AgentTrait;
 import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
 import ha.model.snapshot.Standing;
@@ -168,18 +169,30 @@ public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
     return isPending(key, status) ? new Verdict(ok, text + note, causes) : this;
   }
 
-  /** Nothing runs on the node. */
+  /** Nothing runs on the node but the replicas that a standby keeps. */
   public static Test emptied(NodeName node) {
     return status -> {
       if (status.leader().isEmpty()) {
         return UNKNOWN;
       }
       SortedSet<ResourceId> left = StatusLookup.activeOn(status, node);
-
+      boolean replicates =
+          left.removeIf(id ->
+              StatusLookup.resource(status, id).filter(r -> onlyReplicates(r, node)).isPresent());
+      String idle = replicates ? "only replicas are running on " : "no resources are running on ";
       return left.isEmpty()
-          ? new Verdict(true, "no resources are running on " + node)
+          ? new Verdict(true, idle + node)
           : new Verdict(false, "still running on " + node + ": " + Phrases.list(left));
     };
+  }
+
+  private static boolean onlyReplicates(ResourceStatus resource, NodeName node) {
+    return resource.children().stream().allMatch(part -> onlyReplicates(part, node))
+        && resource.instances().stream()
+            .filter(instance -> instance.node().equals(Optional.of(node)))
+            .allMatch(instance ->
+                instance.state() == ResourceStatus.State.UNPROMOTED
+                    && AgentTrait.DRBD.argument(resource.agent()).isPresent());
   }
 
   /** That incarnation of the node has ended: the node is fenced, or has a newer incarnation. */
