@@ -7,6 +7,7 @@ import ha.model.plan.Reason;
 import ha.model.snapshot.OcfExitCode;
 import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.DecisionFacts;
+import ha.policy.facts.HistoryReader;
 import ha.policy.facts.Node;
 import ha.policy.facts.OperationOptions;
 import ha.policy.facts.RecurringOperations;
@@ -105,8 +106,13 @@ public final class RecurringActions {
     graph.order(graph.actions(r, "start"), List.of(recurring), Flag.THEN_TOO, Flag.NEEDS_FIRST);
     if (next == Role.PROMOTED) {
       graph.actions(r, "promote").forEach(p -> graph.order(p, recurring, Flag.NEEDS_FIRST));
-    } else {
+    } else if (HistoryReader.isPacemakers(node.attributes)) {
       graph.actions(r, "demote").forEach(demote -> graph.order(demote, recurring));
+    } else {
+      // Without its demotion, the instance would fail the monitor of the unpromoted role.
+      graph
+          .actions(r, "demote")
+          .forEach(demote -> graph.order(demote, recurring, Flag.NEEDS_FIRST));
     }
   }
 

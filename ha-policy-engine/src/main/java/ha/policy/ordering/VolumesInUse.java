@@ -54,6 +54,10 @@ public final class VolumesInUse {
                 "order", user.label() + " uses the volume, and is blocked or in maintenance mode");
         demote.forbid(why);
         graph.actions(volume, "stop").forEach(stop -> stop.forbid(why));
+        volume.top().primitives().stream()
+            .flatMap(replica -> graph.actions(replica).stream())
+            .filter(action -> action.kind == Action.Kind.CANCEL)
+            .forEach(cancel -> cancel.forbid(why));
         graph.actions(volume.top().primitives(), "promote").stream()
             .filter(promote -> promote.required)
             .forEach(promote -> promote.forbid(why));

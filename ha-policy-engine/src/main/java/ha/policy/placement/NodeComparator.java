@@ -7,6 +7,7 @@ import ha.policy.facts.Scores;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,22 +17,28 @@ import org.jspecify.annotations.Nullable;
 final class NodeComparator implements Comparator<Node> {
   private final Placements places;
   private final PlacementStrategy strategy;
-  private final Resource resource;
   private final Scores scores;
+  private final Predicate<Node> usable;
   private final @Nullable Node active;
 
   /** The scores need not belong to a resource. */
-  NodeComparator(Placements places, Resource r, @Nullable Node active) {
+  NodeComparator(Placements places, Scores scores, @Nullable Node active) {
+    this(places, scores, Node::available, active);
+  }
+
+  private NodeComparator(
+      Placements places, Scores scores, Predicate<Node> usable, @Nullable Node active) {
+    this.usable = usable;
     this.places = places;
     this.strategy = places.facts.options.strategy();
-    this.resource = r;
-    this.scores = places.scores(r);
+    this.scores = scores;
     this.active = active;
   }
 
   /** The best allowed node, or null if no node is allowed. */
   static @Nullable Node best(Placements places, Resource r, @Nullable Node active) {
-    NodeComparator order = new NodeComparator(places, r, active);
+    NodeComparator order =
+        new NodeComparator(places, places.scores(r), node -> node.availableFor(r), active);
     Node best = null;
     for (Node node : places.facts.nodes) {
       if (places.allows(r, node) && (best == null || order.compare(node, best) < 0)) {
@@ -49,7 +56,7 @@ final class NodeComparator implements Comparator<Node> {
         nodes.add(node);
       }
     }
-    nodes.sort(new NodeComparator(places, r, null));
+    nodes.sort(new NodeComparator(places, places.scores(r), null));
     return nodes;
   }
 
@@ -70,6 +77,6 @@ final class NodeComparator implements Comparator<Node> {
 
   /** Less is better. */
   private int cost(Node node) {
-    return node.availableFor(resource) ? -scores.get(node.index) : Scores.INFINITY;
+    return usable.test(node) ? -scores.get(node.index) : Scores.INFINITY;
   }
 }

@@ -40,7 +40,7 @@ final class NodeVerdicts {
   List<NodeVerdict> of(Resource r) {
     List<NodeVerdict> verdicts = new ArrayList<>(nodes.size());
     for (Node node : nodes) {
-      Reason obstacle = node.availableFor(r) ? null : obstacles[node.index];
+      Reason obstacle = obstacles[node.index];
       List<Reason> contributions = graph.places.contributions(r, node);
       if (obstacle != null) {
         contributions = new ArrayList<>(contributions);
