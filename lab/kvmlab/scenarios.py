@@ -114,6 +114,13 @@ def kill_libvirtd(run: Run) -> None:
     kill_guest(run)
 
 
+def second_copy(run: Run) -> None:
+    """The guest is also started on the other node, paused so that it cannot write. Only that copy is powered off."""
+    virsh(run.target, "create", "--paused", run.guest.xml)
+    expect("the copy is gone", lambda: run.guest.name not in virsh(run.target, "list", "--name").split())
+    run.expect_outcome(run.source)
+
+
 def cancel(run: Run) -> None:
     """A migration is canceled. The guest keeps running on the source."""
     run.start_slow_migration()
@@ -205,7 +212,17 @@ def isolate_source(run: Run) -> None:
 
 SCENARIOS: dict[str, Callable[[Run], None]] = {
     scenario.__name__.replace("_", "-"): scenario
-    for scenario in (kill_guest, kill_libvirtd, cancel, migrate, lose_link, lose_target, lose_source, isolate_source)
+    for scenario in (
+        kill_guest,
+        kill_libvirtd,
+        second_copy,
+        cancel,
+        migrate,
+        lose_link,
+        lose_target,
+        lose_source,
+        isolate_source,
+    )
 }
 NATIVE_SCENARIOS: dict[str, Callable[[Run], None]] = {
     "native": native_transport,
@@ -220,6 +237,7 @@ def _check_oracle(run: Run) -> None:
     with open(run.guest.disk, "r+b") as disk:
         os.pwrite(disk.fileno(), bytes(SECTOR_BYTES), number * SECTOR_BYTES)
     expect("the oracle reports an erased record", lambda: run.guest.lost() == [number])
+    run.cluster.order("MaintenanceOrder", on=True)  # Otherwise the cluster powers the copy off before it writes.
     virsh(run.target, "create", run.guest.xml)
     expect("the oracle reports a second writer", run.guest.duplicates)
 

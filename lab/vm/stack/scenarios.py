@@ -238,12 +238,13 @@ def by_hand(run):
     lab = run.lab
     here = records.latest("web").node
     there = layout.other(here)
+    boot = records.latest("web").boot
     run.act(f"xl create web on {there}, by hand; it runs on {here}")
     code, said = lab.nodes[there].run("xl create -p /srv/xen/web.cfg", timeout=120)
     run.say(f"xl create -p ended with {code}")
     record(run, "a machine twice")
     # It may be found and ended before anybody looks at the status; the leader's log keeps it.
-    words_of_it = "web is active on"
+    words_of_it = "web seems to run on"
     lab.wait(
         "the cluster says so",
         lambda: any(words_of_it in node.run("journalctl -u had -n 60 --no-pager", timeout=60)[1] for node in lab.each()),
@@ -251,6 +252,8 @@ def by_hand(run):
     )
     run.say("reported")
     lab.wait("one web is left, and writes", lambda: writes("web") and sum("web" in d for d in lab.domains().values()) == 1, 300, pause=3)
+    if records.latest("web").boot != boot:
+        raise LabError("the original was restarted")
 
 
 @scenario("migration-fails")
