@@ -66,9 +66,9 @@ record DrbdPeers(
   }
 
   /**
-   * The members whose replica cannot be written to, because it is stopped (for example after {@code
-   * hactl standby}) or marked outdated. They must be marked outdated before this node writes
-   * without them.
+   * The members whose replica cannot be written to, because it is stopped (for example after a
+   * failed start) or marked outdated. They must be marked outdated before this node writes without
+   * them.
    *
    * <p>Empty if the local replica may itself have missed writes: after a split brain, or if DRBD
    * does not call our fence-peer handler.

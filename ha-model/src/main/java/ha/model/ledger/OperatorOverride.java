@@ -28,7 +28,7 @@ public sealed interface OperatorOverride {
     return expires().map(at::isBefore).orElse(true);
   }
 
-  /** No resource may run on the node. */
+  /** Only unpromoted DRBD replicas may run on the node. */
   record Standby(NodeName node, Optional<Instant> expires) implements OperatorOverride {
     @Override
     public String key() {
