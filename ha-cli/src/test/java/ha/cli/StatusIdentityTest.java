@@ -20,25 +20,12 @@ class StatusIdentityTest extends CommandTest {
     Run run = status("UNPROVEN", 160);
 
     assertThat(run.out().lines().findFirst().orElseThrow()).contains("✔ healthy");
-    assertThat(run.out())
-        .doesNotContain("✔ fencing")
-        .contains(
-            "not been verified that they control the right server; run on another node:"
-                + " hactl fence test alice --power-cycle");
+    assertThat(run.out()).doesNotContain("✔ fencing").contains("▲ fencing checked", "untested");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
   }
 
   @Test
-  void aNarrowTerminalKeepsTheHint() {
-    assertThat(status("UNPROVEN", 50).out().replaceAll("\\s+", " "))
-        .contains("not been verified that they control the right server");
-  }
-
-  @Test
-  void aMatchingGuidIsProofButNoRealTest() {
-    assertThat(status("GUID", 160).out())
-        .contains(
-            "✔ fencing checked",
-            "system GUID matches, but the devices have never been tested with a power cycle");
+  void aMatchingGuidIsNoRealTest() {
+    assertThat(status("GUID", 160).out()).doesNotContain("✔ fencing").contains("untested");
   }
 }

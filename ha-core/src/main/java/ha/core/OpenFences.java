@@ -7,6 +7,8 @@ import ha.core.controller.event.ControllerEvent.FenceProgress;
 import ha.core.controller.event.ControllerEvent.FenceProgress.OnEnded;
 import ha.core.controller.event.CoreEffect;
 import ha.core.controller.event.CoreEvent;
+import ha.core.identity.RequestedFenceTest;
+import ha.core.identity.WatchdogEvidence;
 import ha.fencing.device.Target;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
@@ -163,9 +165,19 @@ final class OpenFences {
         e.request(), new OpenFence(e.node(), e.incarnation(), mode, mode == FenceMode.ON, wanted));
     var fence =
         new CoreEffect.Fence(
-            e.request(), e.node(), e.incarnation(), mode, e.delay(), e.turns(), e.reason());
+                e.request(), e.node(), e.incarnation(), mode, e.delay(), e.turns(), e.reason())
+            .without(
+                rules
+                    .definitions()
+                    .flatMap(
+                        d -> RequestedFenceTest.of(rules.record(), d, e.node(), e.incarnation()))
+                    .map(RequestedFenceTest::skippedLevels)
+                    .orElse(List.of()));
     boolean resets =
-        e.selfFencing() && selfFencing.getAsBoolean() && !hasStoppedWatchdog(e, rules.record());
+        e.selfFencing()
+            && selfFencing.getAsBoolean()
+            && !hasStoppedWatchdog(e, rules.record())
+            && new WatchdogEvidence(rules.record(), e.node()).objection().isEmpty();
     out.add(resets ? fence : fence.withoutSelfFencing());
   }
 

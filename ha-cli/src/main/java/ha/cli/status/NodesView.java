@@ -13,7 +13,6 @@ import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.Incarnation;
-import ha.model.NodeName;
 import ha.model.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,16 +40,7 @@ record NodesView(ClusterStatus status, boolean wide) {
           doing(node));
     }
     table.onto(page, 2);
-    untested(
-        page,
-        Proof.UNPROVEN,
-        "fence devices of %s: it has not been verified that they control the right server; run"
-            + " on another node: ");
-    untested(
-        page,
-        Proof.GUID,
-        "fence devices of %s: the system GUID matches, but the devices have never been tested with"
-            + " a power cycle; to test them, run on another node: ");
+
     if (wide) {
       attributes(page);
     }
@@ -168,8 +158,8 @@ record NodesView(ClusterStatus status, boolean wide) {
     }
     String checked = " fencing checked " + Times.ago(oldest.orElseThrow(), status.at());
     return switch (weakestProof(node)) {
-      case UNPROVEN -> Line.of(Tone.WARNING, "▲").plus(Tone.FAINT, checked);
-      case GUID, REAL_FENCE, NOT_NEEDED -> Line.of(Tone.GOOD, "✔").plus(Tone.FAINT, checked);
+      case UNPROVEN, GUID -> Line.of(Tone.WARNING, "▲").plus(Tone.FAINT, checked + ", untested");
+      case REAL_FENCE, NOT_NEEDED -> Line.of(Tone.GOOD, "✔").plus(Tone.FAINT, checked);
     };
   }
 
@@ -178,23 +168,6 @@ record NodesView(ClusterStatus status, boolean wide) {
         .map(FenceDeviceStatus::proof)
         .min(Comparator.naturalOrder())
         .orElse(Proof.NOT_NEEDED);
-  }
-
-  /** Below the table, because a narrow terminal drops the fencing column. */
-  private void untested(Page page, Proof proof, String pattern) {
-    List<NodeName> nodes =
-        status.nodes().stream()
-            .filter(node -> weakestProof(node) == proof)
-            .map(NodeStatus::name)
-            .toList();
-    if (!nodes.isEmpty()) {
-      String command = "hactl fence test " + nodes.getFirst() + " --power-cycle";
-      Line indent = Line.of("  ");
-      page.add(
-          indent,
-          indent,
-          Line.of(Tone.FAINT, pattern.formatted(Phrases.list(nodes))).plus(Tone.COMMAND, command));
-    }
   }
 
   private Line doing(NodeStatus node) {

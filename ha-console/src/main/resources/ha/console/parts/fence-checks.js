@@ -18,9 +18,9 @@ const CHECKS = {
 };
 
 const PROOFS = {
-  UNPROVEN: "The device is not verified to control this server.",
+  UNPROVEN: "The device has never been seen to fence this server.",
   GUID: "The system GUID matches, but the device was never tested with a power cycle.",
-  REAL_FENCE: "A power cycle verified that the device controls this node.",
+  REAL_FENCE: "A real test has shown that the device fences this server.",
   NOT_NEEDED: "",
 };
 

@@ -15,7 +15,7 @@ import java.util.SortedMap;
  * would be fenced, so it remains available when that node or the observer is lost.
  */
 public record SharedEvidence(ClusterRecord record) {
-  private static final String PREFIX = LastingAttributes.named("#fence-identity/");
+  static final String PREFIX = LastingAttributes.named("#fence-identity/");
   private static final String LEVEL = PREFIX + "level/";
 
   /** The attribute in which a node publishes its system UUID. */

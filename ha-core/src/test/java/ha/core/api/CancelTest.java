@@ -142,7 +142,8 @@ class CancelTest extends HandlerScene {
 
     OperatorOverride.FenceWanted plain =
         (OperatorOverride.FenceWanted) leading().fence(BOB, FenceMode.REBOOT);
-    assertThat(record.override("fence/bob").map(OverrideFact::override)).contains(plain.asTest());
+    assertThat(record.override("fence/bob").map(OverrideFact::override))
+        .contains(plain.asTest(Optional.empty()));
   }
 
   private void assertRefused() {

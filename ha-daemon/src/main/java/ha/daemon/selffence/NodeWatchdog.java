@@ -115,6 +115,34 @@ public final class NodeWatchdog {
     return running.isPresent();
   }
 
+  WatchdogPromise promise() {
+    return promise;
+  }
+
+  /** Empty unless the watchdog is armed. */
+  Optional<String> driver() {
+    return running.map(r -> r.watchdog.driver());
+  }
+
+  /** The time of the last feed. Empty unless the watchdog is armed. */
+  Optional<MonoTime> fedAt() {
+    return running.map(r -> r.fed);
+  }
+
+  /** True until this daemon opens the device, which ends an earlier daemon's countdown. */
+  boolean isUntouched() {
+    return tried.isEmpty();
+  }
+
+  /** Whether an exclusive resource may run on this node. */
+  boolean mayHold(WatchdogFacts facts) {
+    return facts.holding().mayHold(suspicious);
+  }
+
+  public Path path() {
+    return path;
+  }
+
   public Duration timeout() {
     return timeout;
   }
@@ -140,7 +168,7 @@ public final class NodeWatchdog {
       return;
     }
     Running r = running.get();
-    mayHold = facts.holding().mayHold(suspicious);
+    mayHold = mayHold(facts);
     WatchdogFeeder.Verdict verdict =
         r.feeder.at(now, facts.resetReason(promise, mayHold), facts.spared());
     verdict

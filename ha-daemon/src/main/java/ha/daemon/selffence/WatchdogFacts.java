@@ -51,6 +51,16 @@ public record WatchdogFacts(
         : Optional.empty();
   }
 
+  /** True if the cluster has decided to fence this incarnation, and relies on the watchdog. */
+  boolean isFenced(WatchdogPromise promise) {
+    return message.isPresent() || (promise != WatchdogPromise.NOTHING && fenceOrdered.isPresent());
+  }
+
+  WatchdogFacts withFenceOrder(String reason) {
+    return new WatchdogFacts(
+        mayAct, holding, disksReadable, fenceOrdered.or(() -> Optional.of(reason)), message);
+  }
+
   String spared() {
     return mayAct
         ? "this node has a membership lease again"

@@ -32,6 +32,11 @@ public interface ArmedWatchdog {
     return timeout;
   }
 
+  /** The name that the kernel's driver reports. */
+  default String driver() {
+    return "pipe";
+  }
+
   /**
    * Opens and arms a watchdog.
    *
@@ -49,7 +54,7 @@ public interface ArmedWatchdog {
   }
 
   /** Tests for the file type S_IFIFO; see inode(7). */
-  private static boolean isPipe(Path path) throws IOException {
+  static boolean isPipe(Path path) throws IOException {
     return ((Integer) Files.getAttribute(path, "unix:mode") & 0170000) == 0010000;
   }
 

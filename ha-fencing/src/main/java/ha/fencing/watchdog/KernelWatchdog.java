@@ -39,9 +39,11 @@ final class KernelWatchdog implements ArmedWatchdog {
 
   private final WatchdogFile file;
   private final boolean canDisarm;
+  private final String driver;
 
-  private KernelWatchdog(WatchdogFile file, boolean canDisarm) {
+  private KernelWatchdog(WatchdogFile file, boolean canDisarm, String driver) {
     this.file = file;
+    this.driver = driver;
     this.canDisarm = canDisarm;
   }
 
@@ -57,7 +59,8 @@ final class KernelWatchdog implements ArmedWatchdog {
   static KernelWatchdog begin(WatchdogFile file, Path path, boolean keptAlive, Duration timeout)
       throws IOException {
     try {
-      int options = options(file);
+      byte[] support = file.ask(GET_SUPPORT, SUPPORT_BYTES);
+      int options = options(support);
       if ((options & ALARM_ONLY) != 0) {
         throw new IOException(
             path
@@ -75,7 +78,7 @@ final class KernelWatchdog implements ArmedWatchdog {
         file.control(SET_PRETIMEOUT, 0);
       }
       set(file, path, timeout);
-      KernelWatchdog begun = new KernelWatchdog(file, !keptAlive);
+      KernelWatchdog begun = new KernelWatchdog(file, !keptAlive, name(support));
       begun.feed();
       return begun;
     } catch (IOException e) {
@@ -85,12 +88,20 @@ final class KernelWatchdog implements ArmedWatchdog {
   }
 
   /** The driver's capability flags. The IPMI driver reports none, but supports magic close. */
-  private static int options(WatchdogFile file) throws IOException {
-    byte[] support = file.ask(GET_SUPPORT, SUPPORT_BYTES);
-    String name = new String(support, NAME_AT, SUPPORT_BYTES - NAME_AT, StandardCharsets.US_ASCII);
-    return name.startsWith(NAME_OF_THE_BMCS + "\0")
+  private static int options(byte[] support) {
+    return name(support).equals(NAME_OF_THE_BMCS)
         ? MAGIC_CLOSE
         : ByteBuffer.wrap(support).order(ByteOrder.nativeOrder()).getInt();
+  }
+
+  private static String name(byte[] support) {
+    String text = new String(support, NAME_AT, SUPPORT_BYTES - NAME_AT, StandardCharsets.US_ASCII);
+    return text.split("\0", -1)[0];
+  }
+
+  @Override
+  public String driver() {
+    return driver;
   }
 
   /** Whether "nowayout" is set, which prevents disarming the watchdog. */

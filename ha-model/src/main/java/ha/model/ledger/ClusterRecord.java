@@ -207,7 +207,7 @@ public record ClusterRecord(
   }
 
   /** The active request to fence that incarnation of a node. */
-  Optional<OverrideFact> fenceRequest(NodeName node, Incarnation incarnation) {
+  public Optional<OverrideFact> fenceRequest(NodeName node, Incarnation incarnation) {
     return override("fence/" + node)
         .filter(fact ->
             fact.override() instanceof OperatorOverride.FenceWanted wanted

@@ -7,6 +7,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.plan.PlannedAction.FenceMode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;
@@ -28,8 +29,20 @@ public sealed interface OperatorOverride {
     return expires().map(at::isBefore).orElse(true);
   }
 
-  /** Only unpromoted DRBD replicas may run on the node. */
-  record Standby(NodeName node, Optional<Instant> expires) implements OperatorOverride {
+  /**
+   * Only unpromoted DRBD replicas may run on the node.
+   *
+   * @param offline true if its replicas stop too, so that no writer waits for it when it is fenced
+   */
+  record Standby(
+      NodeName node,
+      Optional<Instant> expires,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> offline)
+      implements OperatorOverride {
+    public Standby(NodeName node, Optional<Instant> expires) {
+      this(node, expires, Optional.empty());
+    }
+
     @Override
     public String key() {
       return "standby/" + node;
@@ -240,25 +253,33 @@ public sealed interface OperatorOverride {
    *
    * @param life the incarnation to fence; absent in requests of older versions
    * @param test whether the request only tests the fencing; absent in requests of older versions
+   * @param level the fencing level under test, from 1; absent before format {@link #LEVEL_FORMAT}
    */
   record FenceWanted(
       NodeName node,
       Optional<Incarnation> life,
       FenceMode mode,
       Optional<Instant> expires,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> test)
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> test,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> level)
       implements OperatorOverride {
+    /** The first cluster format in which a test names its level. */
+    public static final int LEVEL_FORMAT = 11;
+
+    /** A request that is not fulfilled in this time expires. */
+    public static final Duration DEADLINE = Duration.ofMinutes(15);
+
     /** Released daemons recognize a test by this start of its reason. */
     public static final String TEST = LegacyText.FENCE_TEST;
 
     public FenceWanted(
         NodeName node, Optional<Incarnation> life, FenceMode mode, Optional<Instant> expires) {
-      this(node, life, mode, expires, Optional.empty());
+      this(node, life, mode, expires, Optional.empty(), Optional.empty());
     }
 
     /** The same request, marked as a fence test. */
-    public FenceWanted asTest() {
-      return new FenceWanted(node, life, mode, expires, Optional.of(true));
+    public FenceWanted asTest(Optional<Integer> testedLevel) {
+      return new FenceWanted(node, life, mode, expires, Optional.of(true), testedLevel);
     }
 
     @Override

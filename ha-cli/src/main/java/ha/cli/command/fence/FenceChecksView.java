@@ -88,10 +88,11 @@ record FenceChecksView(FenceChecks checks, boolean powerCycle) {
     } else if (unable.isEmpty()) {
       boolean all = checks.checks().stream().allMatch(c -> c.state() == CheckState.OK);
       boolean proven = checks.checks().stream().noneMatch(c -> c.proof() == Proof.UNPROVEN);
+      boolean resets = checks.untestedLevels().stream().anyMatch(checks::usesWatchdog);
       page.add(
           (all && proven ? Line.GOOD : Line.WARNING)
               .plus(node + " can be fenced by every other member")
-              .plus(proven ? "" : " if the devices belong to " + node)
+              .plus(proven ? "" : " if the devices " + (resets ? "work" : "belong to " + node))
               .plus(all ? "" : ", but some device checks did not succeed"));
     } else {
       page.add(Line.BAD, node + " cannot be fenced by " + Phrases.list(unable));
@@ -106,7 +107,14 @@ record FenceChecksView(FenceChecks checks, boolean powerCycle) {
   }
 
   private void identity(Page page, Check device) {
-    String belongs = device.device() + " belongs to " + checks.node();
+    boolean resets = checks.usesWatchdog(device.level());
+    if (checks.hasFailedWatchdog(device.level())) {
+      return; // The device's check has the reason.
+    }
+    String belongs =
+        resets
+            ? "the watchdog resets " + checks.node()
+            : device.device() + " belongs to " + checks.node();
     String test =
         powerCycle
             ? ""

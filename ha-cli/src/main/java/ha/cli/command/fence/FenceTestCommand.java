@@ -1,6 +1,7 @@
 package ha.cli.command.fence;
 
 import ha.api.ApiError.Kind;
+import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.FenceChecks;
 import ha.api.FenceChecks.Check;
@@ -14,6 +15,7 @@ import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
+import ha.cli.Session;
 import ha.cli.command.support.RequestOptions;
 import ha.cli.command.support.RequestRunner;
 import ha.cli.command.support.Verdict;
@@ -22,6 +24,7 @@ import ha.model.NodeName;
 import ha.model.ledger.OperatorOverride.FenceWanted;
 import ha.model.message.Fix;
 import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,12 +41,14 @@ import picocli.CommandLine.Parameters;
     description = {
       "Check that every other member can use each fence device of a node.",
       "The node is not powered off unless you add --power-cycle.",
-      "A power cycle proves that the devices belong to the node, and measures their power-off"
-          + " latency."
+      "A power cycle proves that the first untested fencing level works, and measures its"
+          + " power-off latency. A watchdog must reset the node."
     })
 final class FenceTestCommand implements Callable<Integer> {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final Duration TO_RECORD = Duration.ofSeconds(5);
+  private static final Duration BOOT = Duration.ofMinutes(20);
+  private static final Duration TO_REPORT = Duration.ofSeconds(30);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
   private final Context context;
@@ -141,16 +146,60 @@ final class FenceTestCommand implements Callable<Integer> {
     String reason =
         FenceWanted.TEST + node + (options.reason().isBlank() ? "" : ": " + options.reason());
     Optional<FenceRecord> earlier = newestFence(runner);
+    Optional<Integer> byWatchdog = before.levelToTest().filter(before::usesWatchdog);
     int code =
         runner.runDisruptive(
             new Order.FenceOrder(node, FenceMode.REBOOT, reason, Optional.of(true)),
-            "Power " + node + " off and on now?",
-            after -> ended(runner, earlier));
-    if (code == ExitCode.OK && options.waits() && !context.json()) {
+            byWatchdog.isPresent()
+                ? "Let the watchdog reset " + node + " now?"
+                : "Power " + node + " off and on now?",
+            _ ->
+                byWatchdog
+                    .map(level -> returned(runner, before, level))
+                    .orElseGet(() -> ended(runner, earlier)));
+    if (code == ExitCode.OK && byWatchdog.isEmpty() && options.waits() && !context.json()) {
       FenceChecks after = measured(runner, before);
       context.show(after, page -> new FenceChecksView(after, powerCycle).resultOnto(page, before));
     }
     return code;
+  }
+
+  /** Only the server knows whether it was reset, and reports that when it has rejoined. */
+  private Verdict returned(RequestRunner runner, FenceChecks before, int level) {
+    if (!context.json()) {
+      context.print(context.page().add("Waiting until " + node + " reports whether it was reset"));
+    }
+    Session session = runner.session();
+    long end = System.nanoTime() + BOOT.toNanos();
+    while (end - System.nanoTime() > 0) {
+      Optional<FenceChecks> now =
+          session
+              .attempt(Endpoints.FENCE_CHECKS, new Queries.OfNode(node))
+              .done()
+              .filter(checks -> checks.lastTest(level).isPresent())
+              .filter(checks -> !checks.lastTest(level).equals(before.lastTest(level)));
+      if (now.isPresent()) {
+        return now.get().isProven(level)
+            ? new Verdict(true, node + " was reset by its watchdog, and has rejoined")
+            : new Verdict(false, now.get().failedWatchdogText());
+      }
+      if (isOnline(session) && end - System.nanoTime() > TO_REPORT.toNanos()) {
+        end = System.nanoTime() + TO_REPORT.toNanos();
+      }
+      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+    }
+    return new Verdict(
+        false, node + " has not reported a reset by its watchdog; see hactl fence history");
+  }
+
+  private boolean isOnline(Session session) {
+    return session
+        .attempt(Endpoints.STATUS)
+        .done()
+        .filter(ClusterStatus::settled)
+        .flatMap(status -> status.node(node))
+        .filter(one -> one.standing() == Standing.MEMBER)
+        .isPresent();
   }
 
   /** The measurement reaches the cluster state shortly after the fence. */

@@ -230,11 +230,14 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
                 .containsKey(NodeAttributes.WATCHDOG_TIMEOUT));
   }
 
-  /** One other server must have reached all devices of one level. */
+  /**
+   * One other server must have reached all devices of one level. A failover uses the first such
+   * level, so that one must have been seen to work.
+   */
   private void addFencing(AnswerBuilder answer, NodeName source) {
     List<FenceChecks.Check> checks =
         new FenceView(vm.view(), vm.definitions()).checks(source).checks();
-    Optional<Instant> checked =
+    List<List<FenceChecks.Check>> working =
         checks.stream()
             .collect(
                 Collectors.groupingBy(
@@ -244,6 +247,21 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
             .values()
             .stream()
             .filter(level -> level.stream().allMatch(check -> works(check, source)))
+            .toList();
+    working.stream()
+        .limit(1)
+        .flatMap(List::stream)
+        .filter(check -> !check.proof().isSufficient())
+        .forEach(check ->
+            answer.doubt(
+                VerdictCode.FENCING_NOT_TESTED.reason(
+                    source,
+                    "the fence device %s has never been seen to fence %s"
+                        .formatted(check.device(), source),
+                    Fix.hactl("patch", source)
+                        .after("to test it while the VMs keep running, run"))));
+    Optional<Instant> checked =
+        working.stream()
             .flatMap(level ->
                 level.stream()
                     .flatMap(check -> check.at().stream())

@@ -25,7 +25,6 @@ import ha.model.message.Fix;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.Standing;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -64,8 +63,6 @@ public record ApiView(
     List<ResourceId> intactVolumes) {
   /** The attribute with a node's installed version, set if it differs from the running one. */
   public static final String INSTALLED = "#installed";
-
-  private static final Duration FENCE_DEADLINE = Duration.ofMinutes(15);
 
   /**
    * A node's daemon.
@@ -163,7 +160,7 @@ public record ApiView(
         node,
         Optional.of(record.node(node).incarnation()),
         mode,
-        Optional.of(at.plus(FENCE_DEADLINE)));
+        Optional.of(at.plus(OperatorOverride.FenceWanted.DEADLINE)));
   }
 
   public Plan plan() {

@@ -8,6 +8,7 @@ import ha.core.call.CallResult;
 import ha.core.call.Lane;
 import ha.fencing.device.FenceDevice;
 import ha.membership.agreement.AgreementEffect;
+import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -72,7 +73,8 @@ public sealed interface CoreEffect {
       Duration delay,
       Turns turns,
       String reason,
-      boolean selfFencing)
+      boolean selfFencing,
+      List<List<DeviceId>> skippedLevels)
       implements OfController {
     public Fence(
         long request,
@@ -82,20 +84,28 @@ public sealed interface CoreEffect {
         Duration delay,
         Turns turns,
         String reason) {
-      this(request, node, incarnation, mode, delay, turns, reason, true);
+      this(request, node, incarnation, mode, delay, turns, reason, true, List.of());
     }
 
     public Fence withoutSelfFencing() {
-      return new Fence(request, node, incarnation, mode, delay, turns, reason, false);
+      return new Fence(
+          request, node, incarnation, mode, delay, turns, reason, false, skippedLevels);
+    }
+
+    public Fence without(List<List<DeviceId>> levels) {
+      return new Fence(request, node, incarnation, mode, delay, turns, reason, selfFencing, levels);
     }
 
     /** Whether this fence may use a level with these devices. */
     public boolean mayUse(List<? extends FenceDevice> level, Definitions definitions) {
-      return selfFencing
-          || mode == FenceMode.ON
-          || level.stream()
-              .map(device -> definitions.fenceDevices().get(device.id()))
-              .noneMatch(device -> device != null && device.has(DeviceTrait.SELF_FENCING));
+      List<DeviceId> ids = level.stream().map(FenceDevice::id).toList();
+      return mode == FenceMode.ON
+          || (!skippedLevels.contains(ids)
+              && (selfFencing
+                  || ids.stream()
+                      .map(id -> definitions.fenceDevices().get(id))
+                      .noneMatch(
+                          device -> device != null && device.has(DeviceTrait.SELF_FENCING))));
     }
 
     /** A fence without delay, for use when there is no fence race. */

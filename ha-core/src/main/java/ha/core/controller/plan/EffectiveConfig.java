@@ -134,6 +134,7 @@ public final class EffectiveConfig {
 
   private void add(OperatorOverride override) {
     switch (override) {
+      case OperatorOverride.Standby o when o.offline().orElse(false) -> banClones(o);
       // The snapshot carries these, with standby and maintenance as node attributes.
       case OperatorOverride.Standby ignored -> {}
       case OperatorOverride.NodeMaintenance ignored -> {}
@@ -149,6 +150,15 @@ public final class EffectiveConfig {
       case OperatorOverride.ReplicaBehind o ->
           locate(o.key(), o.resource(), Optional.of(Role.PROMOTED), o.node(), Score.MINUS_INFINITY);
       case OperatorOverride.Restart o -> targetRole(o.resource(), Role.STOPPED);
+    }
+  }
+
+  private void banClones(OperatorOverride.Standby standby) {
+    for (ResourceDefinition resource : resources.values()) {
+      if (resource instanceof Clone) {
+        String id = standby.key() + "/" + resource.id();
+        locate(id, resource.id(), Optional.empty(), standby.node(), Score.MINUS_INFINITY);
+      }
     }
   }
 

@@ -346,7 +346,9 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     if (levels.isEmpty()) {
       String why =
           usable.isEmpty()
-              ? "no usable fence device is defined for " + order.node() + "; define one"
+              ? identities
+                  .watchdogObjection(order.node())
+                  .orElse("no usable fence device is defined for " + order.node() + "; define one")
               : present.readings().objection(order.node(), usable.getFirst()).orElse("");
       String confirm = "hactl fence confirm " + order.node() + " --reason \"...\"";
       post(

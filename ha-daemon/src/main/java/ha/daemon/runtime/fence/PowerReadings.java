@@ -23,6 +23,7 @@ import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.UnreliableFenceAgent;
 import java.time.Duration;
@@ -216,7 +217,14 @@ final class PowerReadings {
 
   /** Why a level must not be used to fence the node; empty if it may. */
   Optional<String> objection(NodeName node, List<FenceDevice> devices) {
-    return powerLevel(node, devices).flatMap(l -> identities.store().get(l).objection(l));
+    return powerLevel(node, devices)
+        .flatMap(l -> identities.store().get(l).objection(l))
+        .or(() ->
+            identities
+                .watchdogObjection(node)
+                .filter(_ ->
+                    devices.stream()
+                        .anyMatch(one -> DeviceTrait.SELF_FENCING.appliesTo(device(one).agent()))));
   }
 
   /** Selects the fencing levels that are trusted to fence the node. */
