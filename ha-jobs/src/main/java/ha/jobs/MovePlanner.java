@@ -1,5 +1,6 @@
 package ha.jobs;
 
+import ha.api.FenceChecks;
 import ha.api.Refusal;
 import ha.api.VolumeError;
 import ha.model.NodeName;
@@ -52,6 +53,11 @@ public interface MovePlanner {
   /** True if a verdict waits for a check that should finish soon. */
   default boolean hasPendingChecks() {
     return false;
+  }
+
+  /** The state of the node's fence devices. */
+  default FenceChecks fenceChecks(NodeName node) {
+    return new FenceChecks(node, List.of(), List.of());
   }
 
   /** Refuses if a service would stay down after the loss of the node. */

@@ -143,6 +143,13 @@ public enum JobAction {
   WAIT_FOR_MANUAL_REBOOT("wait until you have worked on %s and rebooted it", Trait.ENDS_IF_OFF),
   RETIRE_NODE("disable the daemon, and power off the server", Trait.ENDS_IF_OFF),
   CONFIRM_REBOOT("wait until you have rebooted %s, and not only its daemon", Trait.INTERRUPTIBLE),
+  ANNOUNCE_FENCE_TEST("wait half a minute before %s is tested", Trait.INTERRUPTIBLE),
+  PREPARE_FENCE_TEST("put %s in standby, and stop its replicas", Trait.INTERRUPTIBLE),
+  WAIT_UNTIL_EMPTY("wait until nothing runs on %s", Trait.INTERRUPTIBLE),
+  FLUSH_FILES("write all cached files of %s to disk", Trait.FAILS_IF_OFF),
+  TEST_FENCE("fence %s, which restarts it without a shutdown", Trait.INTERRUPTIBLE),
+  WAIT_FOR_FENCE_PROOF(
+      "wait until %s is back, and check that the fence has worked", Trait.INTERRUPTIBLE),
   WAIT_FOR_MIGRATIONS("wait for the migrations", Trait.INTERRUPTIBLE),
   WAIT_FOR_NODE("wait until %s has rejoined", Trait.INTERRUPTIBLE),
   WAIT_FOR_REDUNDANCY("wait until all replicas are in sync", Trait.INTERRUPTIBLE),

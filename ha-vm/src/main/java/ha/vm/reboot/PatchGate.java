@@ -16,6 +16,7 @@ import ha.model.ledger.HistoryEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Decides whether patch day may continue. Any new fault may be the result of an update, which must
@@ -86,10 +87,28 @@ record PatchGate(ServerWaits waits) {
     for (HistoryEvent event : record.history()) {
       if (!event.at().isBefore(start)
           && !event.at().isAfter(waits.context().at())
-          && event.is(NodeEvents.FenceConfirmed.class)) {
+          && event.is(NodeEvents.FenceConfirmed.class)
+          && !isOwnTest(event)) {
         throw LeaderStep.failure(event.text());
       }
     }
+  }
+
+  /** True if the job has tested that server at least as often as it was fenced. */
+  private boolean isOwnTest(HistoryEvent fence) {
+    Job job = waits.job();
+    long tests =
+        job.plan().steps().stream()
+            .limit(job.position())
+            .filter(step -> step.action() == JobAction.TEST_FENCE)
+            .filter(step -> fence.node().equals(Optional.of(step.server())))
+            .count();
+    return tests
+        >= waits.context().record().history().stream()
+            .filter(event -> event.is(NodeEvents.FenceConfirmed.class))
+            .filter(event -> event.node().equals(fence.node()))
+            .filter(event -> !event.at().isBefore(job.started()))
+            .count();
   }
 
   private PatchDetail patch() {

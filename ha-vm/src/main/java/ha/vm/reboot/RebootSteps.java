@@ -24,6 +24,7 @@ public record RebootSteps(StorageTools tools, NodeStep run) {
               run -> new RebootSteps(new StorageTools(run.service(StorageHost.class)), run))
           .reporting(JobAction.NOTE_BOOT, RebootSteps::noteBoot)
           .on(JobAction.INSTALL_UPDATES, RebootSteps::installUpdates)
+          .on(JobAction.FLUSH_FILES, s -> s.tools.run("sync"))
           .on(JobAction.REBOOT_NODE, RebootSteps::reboot)
           .on(JobAction.WAIT_FOR_MANUAL_REBOOT, s -> StorageTools.await(s::hasRebooted))
           .on(JobAction.CONFIRM_REBOOT, s -> StorageTools.await(s::hasRebooted))

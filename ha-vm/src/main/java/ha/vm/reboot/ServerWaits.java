@@ -30,7 +30,7 @@ public record ServerWaits(JobContext context, Job job) {
   /** A server that has just rejoined needs this long to probe, start and check its resources. */
   private static final Duration SETTLING = Duration.ofMinutes(5);
 
-  private static final Duration BOOT = Duration.ofMinutes(45);
+  static final Duration BOOT = Duration.ofMinutes(45);
 
   /** Scheduled jobs continue during manual work and a reinstallation, which can take days. */
   public static final LockScope LOCK =
@@ -40,6 +40,7 @@ public record ServerWaits(JobContext context, Job job) {
               JobAction.WAIT_FOR_MIGRATIONS,
               JobAction.WAIT_UNTIL_DRAINED,
               JobAction.WAIT_UNTIL_HEALTHY,
+              JobAction.PREPARE_FENCE_TEST,
               JobAction.RETURN_VMS,
               JobAction.WAIT_UNTIL_RETURNED,
               JobAction.DRILL_PLACE,
@@ -80,11 +81,18 @@ public record ServerWaits(JobContext context, Job job) {
    * may take any time. Any other obstacle makes the step fail unless it is over soon.
    */
   public boolean isReady(ClusterCondition condition) throws Refusal {
+    return isIdleAnd(() -> {
+      redundancy().require();
+      condition.require();
+    });
+  }
+
+  /** Like {@link #isReady}, but the cluster need not be redundant. */
+  boolean isIdleAnd(ClusterCondition condition) throws Refusal {
     if (mustWait()) {
       return false;
     }
     try {
-      redundancy().require();
       condition.require();
       return true;
     } catch (Refusal e) {

@@ -172,7 +172,7 @@ final class PatchJobsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "TEST_FENCING", mode = EnumSource.Mode.EXCLUDE)
   void onlyAnUpdateWarnsAboutTheClustersOwnPackage(PatchDetail.PatchMode mode) throws Refusal {
     assertThat(servers.start(new VolumeRequest.PatchServers(List.of(BOB), mode)).warnings())
         .filteredOn(text -> text.contains("newer version of ha"))

@@ -73,6 +73,10 @@ final class PatchJobTest {
     assertThat(home.instance("web").isActive()).isTrue();
     assertThat(cluster.record().outages().ended()).noneMatch(outage -> outage.service().equals(VM));
     assertThat(cluster.record().overrides()).isEmpty();
+    assertThat(cluster.record().fences())
+        .as("each untested fence device is tested once")
+        .extracting(fence -> fence.node())
+        .isEqualTo(rebooted);
     assertThat(cluster.record().jobs())
         .filteredOn(job -> job.plan().kind() == JobPlan.JobKind.REHEARSAL)
         .extracting(Job::state)
@@ -110,7 +114,9 @@ final class PatchJobTest {
         () ->
             cluster.health.leader().isPresent()
                 && cluster.record().activeJobs().findAny().isEmpty();
+    cluster.await("the first fence", () -> cluster.world.fences() >= 1 || idle.getAsBoolean());
     cluster.await("the second server", () -> rebooted.size() == 2 || idle.getAsBoolean());
+    cluster.await("the second fence", () -> cluster.world.fences() >= 2 || idle.getAsBoolean());
     cluster.await("the end of all jobs", idle);
     return cluster.record().jobs().stream()
         .filter(job -> job.plan().kind() == JobPlan.JobKind.PATCH)

@@ -28,7 +28,9 @@ import org.junit.jupiter.api.Test;
 /** Two servers and a witness, with the fencing levels that {@code hactl init --witness} writes. */
 @Slow
 final class SurvivorTest {
-  private static final Duration MINUTE = Duration.ofMinutes(1);
+  /** Covers the detection, two watchdog timeouts and the start. */
+  private static final Duration TAKEOVER = Duration.ofSeconds(75);
+
   private static final String YAML =
       """
       cluster: {name: simulated}
@@ -76,7 +78,7 @@ final class SurvivorTest {
     }
 
     void assertRunsOn(Machine... expected) {
-      cluster.pacer.advance(MINUTE);
+      cluster.pacer.advance(TAKEOVER);
       assertThat(cluster.verdict.violation()).isEmpty();
       assertThat(running()).containsExactly(expected);
     }
@@ -109,7 +111,7 @@ final class SurvivorTest {
     }
 
     void assertUnsafe() {
-      cluster.pacer.advance(MINUTE);
+      cluster.pacer.advance(TAKEOVER);
       assertThat(running().size() == 2 || cluster.verdict.violation().isPresent()).isTrue();
     }
   }
@@ -120,7 +122,7 @@ final class SurvivorTest {
     run.dead.powerOn();
     run.cluster.awaitHealth();
     run.witness.powerOff("lost");
-    run.cluster.pacer.advance(MINUTE);
+    run.cluster.pacer.advance(TAKEOVER);
 
     List<ClusterStatus> answers = new ArrayList<>();
     run.cluster
@@ -140,7 +142,7 @@ final class SurvivorTest {
     run.witness.powerOff("lost");
     assertThat(
             run.cluster.pacer.await(
-                MINUTE, () -> Optional.of("running").filter(_ -> !run.running().isEmpty())))
+                TAKEOVER, () -> Optional.of("running").filter(_ -> !run.running().isEmpty())))
         .contains("running");
     var change = new ApplyRequest("ha.yaml", YAML.replace("2s", "3s"), false, Optional.empty(), "");
     assertThat(run.cluster.ask(Endpoints.APPLY, change).succeeded()).isTrue();

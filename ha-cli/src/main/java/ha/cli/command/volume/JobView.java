@@ -289,6 +289,9 @@ final class JobView {
   }
 
   private static String patched(PatchDetail patch) {
+    if (patch.mode() == PatchDetail.PatchMode.TEST_FENCING) {
+      return "the fencing of " + Phrases.all(patch.nodes()) + " works";
+    }
     return patch.mode() == PatchDetail.PatchMode.RETIRE
         ? patch.nodes().getFirst() + " has left the cluster, and is powering off"
         : "rebooted "

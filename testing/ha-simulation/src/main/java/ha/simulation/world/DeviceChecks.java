@@ -2,9 +2,17 @@ package ha.simulation.world;
 
 import ha.core.controller.event.CoreEvent;
 import ha.core.controller.state.FenceCheckResult;
+import ha.core.identity.LevelEvidence;
+import ha.core.identity.PowerLevel;
+import ha.core.identity.RequestedFenceTest;
+import ha.core.identity.SharedEvidence;
 import ha.fencing.FenceAttempt;
+import ha.fencing.FenceOutcome;
 import ha.model.DeviceId;
 import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.json.Json;
+import ha.model.ledger.ClusterRecord;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -41,6 +49,29 @@ final class DeviceChecks {
     if (good == failing.contains(List.of(attempt.device(), node))) {
       report(attempt.device(), node, good);
     }
+  }
+
+  /** As the product's guard: a power device that has ended an online node in a test is proven. */
+  void powerOffConfirmed(FenceOutcome outcome) {
+    NodeName node = outcome.node();
+    Definitions definitions = daemon.definitions();
+    RequestedFenceTest.of(record(), definitions, node, outcome.incarnation())
+        .flatMap(test -> test.level().map(level -> test.levels().get(level - 1)))
+        .flatMap(ids -> PowerLevel.of(definitions, node, ids))
+        .ifPresent(this::publishProof);
+  }
+
+  private void publishProof(PowerLevel level) {
+    if (new SharedEvidence(record()).of(level).isEmpty()) {
+      Optional<String> proof = Optional.of(Json.text(LevelEvidence.ASSUMED.tested()));
+      daemon.deliver(
+          new CoreEvent.AttributeOrdered(level.node(), SharedEvidence.attribute(level), proof));
+      daemon.later(APART, () -> publishProof(level));
+    }
+  }
+
+  private ClusterRecord record() {
+    return daemon.core().controller().record();
   }
 
   /** Checks the devices of one node immediately. */

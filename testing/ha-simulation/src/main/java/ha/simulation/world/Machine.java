@@ -21,6 +21,9 @@ public final class Machine {
   /** The counter of monitor timers that a slow clock has delayed. */
   public static final String LATE_TIMERS = "timers delayed by a slow clock";
 
+  /** The counter of resets by a daemon that has outlived its watchdog. */
+  public static final String RESET_BY_DAEMON = "resets by the daemon";
+
   static final String FENCED_TWICE = "fenced during a reset";
 
   private static final Duration RESTART = Duration.ofSeconds(2);
@@ -104,6 +107,12 @@ public final class Machine {
   /** Whether the daemon has stopped feeding the watchdog. */
   public boolean isAboutToReset() {
     return watchdog.filter(WatchdogTimer::isStarving).isPresent();
+  }
+
+  /** A broken watchdog accepts every call, but never resets the machine. */
+  public void setWatchdogBroken(boolean value) {
+    note(value ? "its watchdog breaks" : "its watchdog is repaired");
+    watchdog.ifPresent(timer -> timer.setBroken(value));
   }
 
   Optional<WatchdogTimer> watchdog() {
@@ -374,6 +383,7 @@ public final class Machine {
     if (daemon != null) {
       note("daemon killed");
       world.guests().crashed(this, restart);
+      watchdog.ifPresent(WatchdogTimer::closed);
       daemon.die(false);
       daemon = null;
       world.network().processGone(this);
@@ -386,6 +396,7 @@ public final class Machine {
   /** Handles an exit of the daemon. */
   void daemonEnded(boolean failed) {
     if (daemon != null) {
+      watchdog.ifPresent(WatchdogTimer::closed);
       daemon.die(false);
       daemon = null;
       world.network().processGone(this);

@@ -6,6 +6,7 @@ import ha.core.controller.event.ControllerEvent.FenceProgress;
 import ha.core.controller.event.CoreEffect;
 import ha.core.controller.event.CoreEvent;
 import ha.core.controller.event.FenceOutcomes;
+import ha.core.identity.WatchdogEvidence;
 import ha.fencing.FenceEffect;
 import ha.fencing.FenceEvent;
 import ha.fencing.FenceMachine;
@@ -110,6 +111,10 @@ final class SimulatedFencing {
     Target target = new Target(node, Incarnation.UNKNOWN);
     if (isBmc(device)) {
       readPower(node, reply -> good.accept(reply.isPresent()));
+    } else if (new WatchdogEvidence(daemon.core().controller().record(), node)
+        .objection()
+        .isPresent()) {
+      good.accept(false);
     } else if (device instanceof SimulatedDevice) {
       good.accept(resets.resetWithin(target).isPresent());
     } else {
@@ -259,6 +264,7 @@ final class SimulatedFencing {
           call(call).ifPresent(c -> c.mayOrder(wanted));
       case FenceEffect.OffConfirmed(List<Long> requests, FenceOutcome soFar) -> {
         daemon.machine().note(soFar.summary());
+        checks.powerOffConfirmed(soFar);
         requests.forEach(request -> progress(request, FenceOutcomes.offConfirmed(soFar)));
         if (soFar.on() == FenceOutcome.OnPhase.PENDING) {
           daemon.machine().hasFenced();

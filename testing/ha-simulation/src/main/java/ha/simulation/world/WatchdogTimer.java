@@ -1,7 +1,9 @@
 package ha.simulation.world;
 
+import ha.daemon.selffence.WatchdogTrial;
 import ha.fencing.watchdog.ArmedWatchdog;
 import java.time.Duration;
+import java.util.Optional;
 
 /** A machine's hardware watchdog. It keeps counting while the machine is frozen. */
 final class WatchdogTimer implements ArmedWatchdog {
@@ -15,6 +17,11 @@ final class WatchdogTimer implements ArmedWatchdog {
   private long expiryNanos = DISARMED;
   private boolean scheduled;
   private long openedInBoot = -1;
+  private boolean open;
+  private boolean broken;
+
+  /** The daemon's file, which survives a reset. */
+  Optional<WatchdogTrial> trial = Optional.empty();
 
   WatchdogTimer(World world, Machine machine, Duration timeout) {
     this.world = world;
@@ -33,8 +40,37 @@ final class WatchdogTimer implements ArmedWatchdog {
     return again;
   }
 
+  /** It accepts every call, but its timer does not run, as iTCO_wdt on some boards. */
+  void setBroken(boolean value) {
+    broken = value;
+  }
+
+  boolean isArmed() {
+    return expiryNanos != DISARMED;
+  }
+
+  /** The kernel feeds an armed watchdog when the process that has opened it ends. */
+  void closed() {
+    if (open) {
+      feed();
+      open = false;
+    }
+  }
+
+  /** As for a real device, because of {@link #closed}. */
+  @Override
+  public Duration resetTime(Duration wanted) {
+    return wanted.multipliedBy(2);
+  }
+
+  @Override
+  public String driver() {
+    return "simulated";
+  }
+
   @Override
   public void feed() {
+    open = true;
     expiryNanos = world.timeline().nowNanos() + timeout.toNanos();
     schedule();
   }
@@ -47,6 +83,7 @@ final class WatchdogTimer implements ArmedWatchdog {
 
   @Override
   public boolean disarm() {
+    open = false;
     expiryNanos = DISARMED;
     return true;
   }
@@ -64,7 +101,9 @@ final class WatchdogTimer implements ArmedWatchdog {
       schedule();
       return;
     }
-    world.counters().count("watchdog resets");
-    machine.reset();
+    if (!broken) {
+      world.counters().count("watchdog resets");
+      machine.reset();
+    }
   }
 }
