@@ -32,7 +32,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-TIMEOUT = 300  # seconds for one command
+TIMEOUT = 900  # seconds for one command
 DIRECTIVE = re.compile(r"<!-- lab: (.*) -->")
 PROMPT = re.compile(r"([a-z][\w-]*)[#$] (.*)|\$ (.*)")
 HERE_DOCUMENT = re.compile(r"<<\s*['\"]?(\w+)")

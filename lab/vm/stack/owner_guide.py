@@ -117,6 +117,8 @@ def follow_installation(lab: StockLab) -> None:
         match words:
             case ["allow-slow-hosts"]:
                 vm_tutorial.set_timing(lab, ", ".join(EMULATION))
+            case ["await-fence-test"]:
+                vm_tutorial.await_fence_test(lab)
             case ["paste-and-reboot", host]:
                 installer_network.follow_advice(lab, lab.nodes[host], outputs[host])
             case _:

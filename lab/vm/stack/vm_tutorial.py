@@ -1,7 +1,9 @@
 """Runs the commands of docs/owner/first-vm.md on two blank hosts, with KVM or with Xen."""
 
+import json
 import re
 import shlex
+from typing import Any
 
 import tutorial
 
@@ -66,6 +68,8 @@ def create_cluster(lab: Lab, xen: bool) -> None:
 def init_and_join(lab: Lab) -> None:
     lab.together(write_answers)
     lab.alice.must("printf 'cluster: vms\\nlinks: 10.0.0.1, 192.168.9.1\\nadmit: bob\\n' >>answers.yaml")
+    # Four emulated boots would delay every scenario. The owner's guide and those without BMCs have them.
+    lab.alice.must("echo 'fence-test: false' >>answers.yaml")
     run_setup(lab)
     set_timing(lab, ", ".join(EMULATION))
 
@@ -88,7 +92,22 @@ def run_setup(lab: Lab, options: str = "") -> str:
     except LabError as error:
         raise LabError(f"{error}\nThe whole output on alice:\n{lab.alice.run('cat setup.log')[1]}") from None
     output: str = lab.alice.must("cat setup.log")
+    if "the cluster fences alice" in " ".join(output.split()):
+        await_fence_test(lab)
     return output
+
+
+def await_fence_test(lab: Lab) -> None:
+    """Waits for the job with which the setup tests the server that has run it."""
+
+    def last_job() -> dict[str, Any]:
+        code, answer = lab.ask(lab.bob, "jobs -o json", 60)
+        jobs = json.loads(answer)["jobs"] if code == 0 else []
+        return next((job for job in reversed(jobs) if job["plan"]["kind"] == "PATCH"), {})
+
+    lab.wait("alice has been tested", lambda: last_job().get("state", "RUNNING") != "RUNNING", 2 * TIMEOUT, pause=5)
+    lab.hactl(lab.bob, f"jobs wait {last_job()['id']}")
+    lab.rejoin("alice")
 
 
 def write_answers(node: Machine) -> None:

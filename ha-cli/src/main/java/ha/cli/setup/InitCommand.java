@@ -4,6 +4,7 @@ import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.setup.VmProtection.FailedFenceTest;
+import ha.model.NodeName;
 import ha.setup.ClusterFile;
 import ha.setup.ClusterYaml;
 import ha.setup.FenceMethod;
@@ -79,6 +80,9 @@ public final class InitCommand implements Callable<Integer> {
               + " In a new cluster, the second server joins first.")
   private @Nullable String nas;
 
+  /** True if this run has created the cluster. */
+  private boolean isNew;
+
   public InitCommand(Context context) {
     this.context = context;
     this.dialogue = new TerminalDialogue(context);
@@ -140,6 +144,7 @@ public final class InitCommand implements Callable<Integer> {
       FirstServer server, ClusterYaml cluster, JoinSettings settings, Optional<NasTieBreaker> share)
       throws SetupFailure {
     boolean byWatchdog = settings.fencing() == FenceMethod.WATCHDOG;
+    isNew = !cluster.inForce();
     Optional<String> joined = addServer(server, cluster, settings);
     if (joined.isEmpty()) {
       return ExitCode.FAILED;
@@ -150,18 +155,12 @@ public final class InitCommand implements Callable<Integer> {
         byWatchdog
             && settings.nas().isEmpty()
             && new Session(context).definitions().fenceDevices().isEmpty();
-    // A watchdog can be tested only with its tie-breaker.
-    boolean checksLast = vms || byWatchdog;
-    if (result == ExitCode.OK && !checksLast) {
-      result = new SetupCheck(context, server.questions()).of(server.here().name(), joined.get());
-    }
-    return result == ExitCode.OK
-        ? extend(server, settings.nas().or(() -> share), joined.filter(_ -> checksLast))
-        : result;
+
+    return result == ExitCode.OK ? extend(server, settings.nas().or(() -> share), joined) : result;
   }
 
-  /** Adds the tie-breaker and the parts of {@code --vms}, and tests the server {@code untested}. */
-  private int extend(FirstServer server, Optional<NasTieBreaker> share, Optional<String> untested)
+  /** Adds the tie-breaker and the parts of {@code --vms}, and tests the fencing. */
+  private int extend(FirstServer server, Optional<NasTieBreaker> share, Optional<String> joined)
       throws SetupFailure {
     if (share.isPresent()) {
       tieBreaker().useNas(share.get());
@@ -172,19 +171,31 @@ public final class InitCommand implements Callable<Integer> {
     if (vms) {
       protection.addTieBreaker(tieBreaker());
     }
-    int tested = ExitCode.OK;
-    if (untested.isPresent()) {
-      SetupCheck check = new SetupCheck(context, server.questions());
-      tested = check.of(server.here().name(), untested.get());
-      if (vms) {
-        check.awaitBoot(untested.get());
+    // A watchdog can be tested only with its tie-breaker.
+    String here = server.here().name();
+    SetupFenceTest fenceTest = new SetupFenceTest(context, server.questions());
+    Session session = new Session(context);
+    boolean unused =
+        isNew || ((vms || joined.isPresent()) && session.status().resources().isEmpty());
+    Optional<FailedFenceTest> failed = Optional.empty();
+    for (NodeName node : session.definitions().servers()) {
+      String name = node.value();
+      int code = ExitCode.OK;
+      if (joined.equals(Optional.of(name))) {
+        code = new SetupCheck(context, server.questions()).of(here, name);
+      } else if (unused && failed.isEmpty() && !name.equals(here)) {
+        code = fenceTest.of(name);
+      }
+      if (code != ExitCode.OK) {
+        failed = Optional.of(new FailedFenceTest(name, code));
       }
     }
-    Optional<FailedFenceTest> failedTest =
-        tested == ExitCode.OK
-            ? Optional.empty()
-            : Optional.of(new FailedFenceTest(untested.orElseThrow(), tested));
-    return vms ? protection.finish(failedTest) : tested;
+    int result =
+        vms ? protection.finish(failed) : failed.map(FailedFenceTest::exitCode).orElse(ExitCode.OK);
+    if (unused && failed.isEmpty() && !protection.hasRunDrill()) {
+      fenceTest.afterExit(here);
+    }
+    return result;
   }
 
   private VmProtection protection(SetupQuestions questions, Optional<NasTieBreaker> share) {

@@ -33,6 +33,7 @@ final class VmProtection {
   private Optional<NfsShare> share;
   private boolean nasSkipped;
   private boolean failed;
+  private boolean drilled;
 
   // After a failed test mail, the previous answers are proposed.
   private String to = "";
@@ -87,9 +88,15 @@ final class VmProtection {
     if (definitions().servers().size() == 2
         && questions.yes("drill", "Test migration and failover with a temporary VM now?", false)) {
       List<String> drill = questions.prepared() ? List.of("drill", "--yes") : List.of("drill");
+      drilled = true;
       failed |= NestedCommand.run(context, drill) != ExitCode.OK;
     }
     return failed ? ExitCode.FAILED : ExitCode.OK;
+  }
+
+  /** The drill tests the fencing of both servers. */
+  boolean hasRunDrill() {
+    return drilled;
   }
 
   /** A person can correct the answers. A script goes on with the next part. */
