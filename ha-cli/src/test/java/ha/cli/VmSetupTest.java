@@ -9,10 +9,17 @@ import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.ConsoleMessages.TokenList;
 import ha.api.Endpoints;
+import ha.api.FenceChecks;
+import ha.api.FenceIdentity;
 import ha.api.NodeCheckup;
+import ha.api.NodeStatus;
 import ha.api.PlanSummary;
+import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.VolumeRequest;
 import ha.cli.setup.SetupParts;
+import ha.model.DeviceId;
 import ha.model.NfsShare;
+import ha.model.job.PatchDetail;
 import ha.model.ledger.Revision;
 import ha.model.system.OptionalFiles;
 import ha.setup.NasTieBreaker;
@@ -25,6 +32,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -32,6 +40,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The parts of {@code hactl init --vms} that run on a pair which only watchdogs fence. */
 class VmSetupTest extends CommandTest {
@@ -288,6 +298,46 @@ class VmSetupTest extends CommandTest {
 
     assertThat(run.err()).contains("--fencing outlets needs two servers");
     assertThat(run.code()).isNotZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "admit: bob, UNPROVEN, 1",
+    "admit: bob, GUID, 1",
+    "fence-test: true, UNPROVEN, 1",
+    "fence-test: false, UNPROVEN, 0",
+    "admit: bob, REAL_FENCE, 0"
+  })
+  void anUntestedFenceIsTestedWithoutAQuestion(String answers, FenceIdentity.Proof proof, int jobs)
+      throws SetupFailure {
+    var check =
+        new FenceChecks.Check(
+            1,
+            new DeviceId("bmc"),
+            "ipmi",
+            Samples.BOB,
+            NodeStatus.CheckState.OK,
+            Optional.of(Samples.NOW),
+            "",
+            Optional.of(new FenceIdentity(proof, Optional.empty(), Optional.empty())));
+    List<VolumeRequest> requests = new CopyOnWriteArrayList<>();
+    daemon()
+        .on(Endpoints.FENCE_CHECKS, _ -> new FenceChecks(Samples.ALICE, List.of(check), List.of()))
+        .on(
+            Endpoints.START_JOB,
+            request -> {
+              requests.add(request.request());
+              return new JobAnswer(Optional.empty(), "", List.of());
+            });
+
+    init().testFencingOf("alice", answers);
+
+    assertThat(requests)
+        .isEqualTo(
+            Collections.nCopies(
+                jobs,
+                new VolumeRequest.PatchServers(
+                    List.of(Samples.ALICE), PatchDetail.PatchMode.TEST_FENCING)));
   }
 
   private void checkupsReport(PreflightIssue... issues) {

@@ -52,6 +52,15 @@ public final class SetupParts {
         .finish(failedServer.map(server -> new FailedFenceTest(server, ExitCode.FAILED)));
   }
 
+  /** Tests the server that runs the setup. */
+  public void testFencingOf(String here, String answers) throws SetupFailure {
+    new SetupFenceTest(
+            context,
+            SetupQuestions.answered(
+                "hactl init", new TerminalDialogue(context), "answers", answers))
+        .afterExit(here);
+  }
+
   public void checkFencingOf(String server) throws SetupFailure {
     fencing.checkUnchanged(new Session(context).definitions(), server);
   }
