@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Fences the servers of a new cluster while they have no VM, to see that their fencing works. */
 record SetupFenceTest(Context context, SetupQuestions questions) {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final Duration JOB_REQUEST = Duration.ofMinutes(2);
   private static final Duration RETRY = Duration.ofSeconds(3);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);

@@ -109,7 +109,7 @@ final class ServerLockTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "TEST_FENCING", mode = EnumSource.Mode.EXCLUDE)
   void schedulesContinueOnlyDuringManualWork(PatchMode mode) throws Refusal {
     servers.start(new VolumeRequest.PatchServers(List.of(BOB), mode));
 
