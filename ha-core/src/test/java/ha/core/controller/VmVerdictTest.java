@@ -35,6 +35,9 @@ import ha.core.controller.event.CoreEvent;
 import ha.core.controller.state.FenceCheckResult;
 import ha.core.controller.state.HostProblem;
 import ha.core.controller.state.PendingHostChecks;
+import ha.core.identity.LevelEvidence;
+import ha.core.identity.PowerLevel;
+import ha.core.identity.SharedEvidence;
 import ha.jobs.MovePlanner;
 import ha.model.DeviceId;
 import ha.model.NodeName;
@@ -84,6 +87,7 @@ final class VmVerdictTest {
         checked(node, tool, Duration.ZERO);
       }
       fenceCheck(node, true);
+      fenceEvidence(node, LevelEvidence.ASSUMED.tested());
       pending(node);
       publish(
           node,
@@ -119,6 +123,11 @@ final class VmVerdictTest {
             fenceChecked,
             "detail");
     scene.attribute(result.by(), result.attribute(), result.value());
+  }
+
+  private void fenceEvidence(NodeName node, LevelEvidence evidence) {
+    PowerLevel level = PowerLevel.of(scene.view().definitions().orElseThrow(), node).getFirst();
+    scene.attribute(node, SharedEvidence.attribute(level), Json.text(evidence));
   }
 
   private void publish(NodeName node, UplinkReport report) {
@@ -172,7 +181,18 @@ final class VmVerdictTest {
   }
 
   @Test
+  void aFenceCountsOnlyAfterItHasBeenSeenToWork() {
+    for (LevelEvidence evidence :
+        List.of(LevelEvidence.ASSUMED, LevelEvidence.ASSUMED.guidMatched())) {
+      fenceEvidence(ALICE, evidence);
+      assertAnswer(WEB, FAILOVER, "NOT_VERIFIED fencing-not-tested");
+      assertAnswer(MAIL, FAILOVER, "YES");
+    }
+  }
+
+  @Test
   void anIncompleteSetupIsNoProblemAndStopsNoJob() throws Refusal {
+    fenceEvidence(BOB, LevelEvidence.ASSUMED);
     assertAnswer(WEB, MIGRATION, "NOT_VERIFIED check-not-possible");
     assertAnswer(MAIL, NETWORK, "NOT_VERIFIED network-not-verified");
     assertAnswer(WEB, RESTORE, "NO vm-not-backed-up");

@@ -4,12 +4,14 @@ import ha.agents.guest.ConfiguredVm;
 import ha.api.ClusterProtection;
 import ha.api.ClusterStatus;
 import ha.api.FailoverReadiness;
+import ha.api.FenceChecks;
 import ha.api.PlanSummary;
 import ha.api.Refusal;
 import ha.api.VerdictCode;
 import ha.api.VerdictReason;
 import ha.api.VmVerdict;
 import ha.api.VolumeError;
+import ha.core.api.status.FenceView;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.PlanSummaries;
 import ha.core.controller.plan.Decider;
@@ -78,6 +80,11 @@ public final class LiveMoves implements MovePlanner {
         // An empty server with a broken BMC can still be shut down and replaced.
         .filter(loss -> !loss.affected().isEmpty())
         .toList();
+  }
+
+  @Override
+  public FenceChecks fenceChecks(NodeName node) {
+    return new FenceView(view, definitions).checks(node);
   }
 
   @Override
