@@ -5,10 +5,6 @@ resource r0 {
   net {
     protocol C;
 
-    # A side that loses its peer holds its writes back until the cluster says that the peer can do
-    # no harm. DRBD 8.4: this line belongs into a section disk.
-    fencing resource-and-stonith;
-
     # Only where both sides are to be promoted (OCFS2, GFS2).
     allow-two-primaries yes;
 
@@ -23,6 +19,12 @@ resource r0 {
     timeout 30;
   }
 
+  disk {
+    # Suspends the writes after the loss of the peer, until the cluster lets them continue.
+    # With DRBD 9, move this line to the section "net".
+    fencing resource-and-stonith;
+  }
+
   handlers {
     fence-peer "/opt/ha/drbd/had-fence-peer";
   }
@@ -33,10 +35,10 @@ resource r0 {
 
   on alice {
     address 192.168.9.1:7788;
-    node-id 0; # DRBD 9 only
+    # node-id 0; # needed with DRBD 9
   }
   on bob {
     address 192.168.9.2:7788;
-    node-id 1; # DRBD 9 only
+    # node-id 1; # needed with DRBD 9
   }
 }

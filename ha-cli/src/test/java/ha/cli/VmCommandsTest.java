@@ -10,6 +10,7 @@ import ha.api.ConfigLoss.LossKind;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.PlanSummary;
+import ha.api.RequestError;
 import ha.api.ResourceStatus;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobRequest;
@@ -20,6 +21,7 @@ import ha.api.job.VolumeRequest.ApplyVm;
 import ha.api.job.VolumeRequest.ChangeVm;
 import ha.api.job.VolumeRequest.RemoveVm;
 import ha.model.ResourceId;
+import ha.model.definition.SourcePosition;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
@@ -31,6 +33,7 @@ import ha.model.vm.DiskImage;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.yaml.YamlReader;
+import ha.model.yaml.syntax.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -292,7 +295,30 @@ class VmCommandsTest extends CommandTest {
   @Test
   void adoptRefusesLocalDisksAndPasswords() throws IOException {
     libvirtRuns("<disk><source file='/srv/images2/db.raw'/></disk>");
-    assertThat(vm("adopt db --yes").err()).contains("/srv/images2/db.raw");
+    Finding local =
+        new Finding(
+            RequestError.VM_DISK_NOT_REPLICATED,
+            Finding.Severity.ERROR,
+            SourcePosition.NONE,
+            "db writes to /srv/images2/db.raw",
+            "",
+            "");
+    daemon()
+        .on(
+            Endpoints.APPLY,
+            _ ->
+                new ApplyAnswer(
+                    12,
+                    List.of(local),
+                    "+changed\n",
+                    PlanSummary.EMPTY,
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    List.of()));
+    Run refused = vm("adopt db --yes");
+    assertThat(refused.code()).isOne();
+    assertThat(refused.out()).contains("/srv/images2/db.raw");
     libvirtRuns("<disk><source dev='/dev/drbd100'/></disk><graphics type='vnc' passwd='x'/>");
     assertThat(vm("adopt db --yes").err()).contains("password");
     assertThat(vm("adopt other --yes").err()).contains("no-such-vm");

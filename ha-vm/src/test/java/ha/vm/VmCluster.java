@@ -97,7 +97,8 @@ public class VmCluster {
             Optional.empty(),
             isoBytes,
             new TreeMap<>(),
-            running);
+            running,
+            List.of());
     return leader.submit(
         request,
         dryRun,

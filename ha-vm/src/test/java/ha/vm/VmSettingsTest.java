@@ -8,12 +8,9 @@ import ha.agents.guest.StartCheck;
 import ha.host.domain.PendingChange;
 import ha.host.domain.RunningVm;
 import ha.host.domain.VmRenderer;
-import ha.model.ownership.VolumeOwnership;
 import ha.model.vm.CloudInitSeed;
 import ha.model.vm.VmRecord;
 import ha.model.xml.XmlTree;
-import ha.model.yaml.YamlReader;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -110,25 +107,6 @@ final class VmSettingsTest {
                     vm.name(), StartCheck.parse(vm.hypervisor(), VmRenderer.render(vm)))
                 .isPresent())
         .isEqualTo(open);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"db-disk, 1", "web-disk, 0"})
-  void anyAgentWithTheDeviceOfAnotherVolumeIsSuspect(String dependency, int warnings) {
-    String yaml =
-        """
-        cluster: {name: c}
-        nodes: {alice: {links: [127.0.0.1]}, bob: {links: [127.0.0.2]}}
-        vms: {web: {disks: {root: {size: 1G}}}, db: {disks: {root: {size: 1G}}}}
-        resources:
-          lun: {agent: 'ocf:heartbeat:iSCSILogicalUnit', with: {path: /dev/drbd100}, depends-on: %s}
-        """
-            .formatted(dependency);
-
-    assertThat(
-            VolumeOwnership.suspects(
-                YamlReader.definitionsIn("test", yaml).orElseThrow(), List.of(SampleVms.VOLUME)))
-        .hasSize(warnings);
   }
 
   private static Optional<CloudInitSeed> seedAfter(String change) throws InvalidVmException {

@@ -17,9 +17,9 @@ import java.util.function.BooleanSupplier;
 /**
  * Marks the disconnected peers of a promoted replica as outdated, and resumes I/O.
  *
- * <p>DRBD's fence-peer handler normally does this. This class is the fallback if the handler is not
- * configured, has given up or was killed. DRBD does not call the handler again, and would suspend
- * all writes until the peer reconnects.
+ * <p>DRBD's fence-peer handler normally does this. This class is the fallback if the handler has
+ * not been added yet, has given up or was killed. DRBD does not call the handler again, and would
+ * suspend all writes until the peer reconnects.
  */
 final class DisconnectedPrimary {
   /** The handler polls the cluster twice per second. */
@@ -62,7 +62,7 @@ final class DisconnectedPrimary {
       drbd.adminBriefly(DrbdAction.DISCONNECT);
     }
     SortedSet<NodeName> away = peers.away(state);
-    if (!peers.areKnown() || (!held && (away.isEmpty() || peers.configuration().asksCluster()))) {
+    if (!peers.areKnown() || (!held && (away.isEmpty() || peers.configuration().isFenced()))) {
       return;
     }
     // A managed volume has one peer and a handler. If drbdadm was too slow to name the peer, a mark

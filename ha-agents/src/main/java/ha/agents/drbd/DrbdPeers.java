@@ -70,12 +70,12 @@ record DrbdPeers(
    * failed start) or marked outdated. They must be marked outdated before this node writes without
    * them.
    *
-   * <p>Empty if the local replica may itself have missed writes: after a split brain, or if DRBD
-   * does not call our fence-peer handler.
+   * <p>Empty after a split brain, because the local replica may itself have missed writes, and
+   * while the settings are unknown.
    */
   SortedSet<NodeName> idle(DrbdState state) {
     SortedSet<NodeName> idle = new TreeSet<>();
-    if (!mayHaveDiverged(state) && configuration.asksCluster()) {
+    if (!mayHaveDiverged(state) && !configuration.equals(DrbdConf.UNKNOWN)) {
       missing(state)
           .forEach((node, standing) -> {
             if (standing == Standing.MEMBER && !present.contains(node)) {
@@ -112,6 +112,11 @@ record DrbdPeers(
       others().forEach((node, standing) -> addUnlessOff(missing, node, standing));
     }
     return missing;
+  }
+
+  /** True if the settings are known, and let a Primary write alone without asking the cluster. */
+  boolean lacksFencing() {
+    return !configuration.equals(DrbdConf.UNKNOWN) && !configuration.isFenced();
   }
 
   /** True if the node states could be queried. */

@@ -28,6 +28,12 @@ final class PromotionRule {
           state.resource()
               + " is not connected to all peers, and the state of the peer nodes is unknown");
     }
+    if (!peers.areConnected(state) && !state.single() && peers.lacksFencing()) {
+      return Optional.of(
+          state.resource()
+              + " may lack writes of its peer, because drbd.conf does not have 'fencing"
+              + " resource-and-stonith' and 'fence-peer had-fence-peer'");
+    }
     SortedMap<NodeName, Standing> apart = peers.apart(state);
     if (!apart.isEmpty()) {
       return Optional.of(
@@ -49,11 +55,7 @@ final class PromotionRule {
       return "the connection is StandAlone (after a split brain or a manual disconnect); see hactl"
           + " drbd status";
     }
-    return peers.configuration().asksCluster()
-        ? "repair the replication link, or run 'hactl fence confirm NODE' after the peer node is"
-            + " powered off"
-        : "reconnect the peer: it is unknown which node has the latest data, because drbd.conf does"
-            + " not call the cluster's fence handler (this requires 'fencing"
-            + " resource-and-stonith' and 'fence-peer had-fence-peer')";
+    return "repair the replication link, or run 'hactl fence confirm NODE' after the peer node is"
+        + " powered off";
   }
 }

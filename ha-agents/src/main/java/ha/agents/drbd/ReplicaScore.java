@@ -31,6 +31,8 @@ final class ReplicaScore {
     }
     boolean peerAlive =
         !peers.areKnown() || peers.apart(state).values().stream().anyMatch(s -> s != Standing.LOST);
-    return peerAlive || !state.isConsistent() ? Optional.empty() : Optional.of(ALONE);
+    return peerAlive || peers.lacksFencing() || !state.isConsistent()
+        ? Optional.empty()
+        : Optional.of(ALONE);
   }
 }

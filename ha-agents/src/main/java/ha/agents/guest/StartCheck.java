@@ -110,7 +110,6 @@ public final class StartCheck {
   public List<StartObstacle> obstacles(HypervisorType type, VmDefinition vm, boolean checkMemory)
       throws InterruptedException {
     List<StartObstacle> found = new ArrayList<>();
-    vm.localState().filter(state -> !expected.contains(state.subject())).ifPresent(found::add);
     try {
       for (StartObstacle path : vm.requiredPaths()) {
         if (!exists(type, path.subject())) {

@@ -6,7 +6,6 @@ import ha.host.domain.FirmwareXml;
 import ha.model.xml.InvalidXmlException;
 import ha.model.xml.XmlTree;
 import java.io.IOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,9 +20,6 @@ import java.util.stream.Stream;
 /** A domain's XML, as libvirt's "Domain XML format" describes it. */
 record DomainXml(String text, XmlTree root) {
   private static final String UNIT_PREFIXES = "kmgtpe";
-  private static final Set<String> SHARED_FILE_SYSTEMS =
-      Set.of("ocfs2", "gfs2", "nfs", "nfs4", "ceph", "cifs", "fuse.glusterfs");
-
   private static final int MAX_CACHED = 256;
 
   /** Each monitor and each host check needs the same definitions again. */
@@ -136,19 +132,6 @@ record DomainXml(String text, XmlTree root) {
     }
   }
 
-  /** Call this only when the file systems that the domain depends on are mounted. */
-  Optional<String> uefiStorageProblem() {
-    Optional<Path> file = uefiVariables();
-    if (file.isEmpty() || isReplicated(file.get())) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        "the UEFI variables in "
-            + file.get()
-            + " are not on DRBD or shared storage, so a failover would lose them; move the file,"
-            + " and add its file system to 'depends-on'");
-  }
-
   private boolean hasUefiVariables() {
     boolean uefi =
         root.attributes("os", "firmware").contains("efi")
@@ -187,21 +170,5 @@ record DomainXml(String text, XmlTree root) {
         .filter(device -> device.matches("/[\\w./-]+"))
         .filter(_ -> uuid().map(FirmwareXml::tpmSocket).filter(sockets::contains).isPresent())
         .map(Path::of);
-  }
-
-  private static boolean isReplicated(Path file) {
-    if (file.toString().matches("/dev/drbd\\d+")) {
-      return true; // A job checks the definition before it creates the device.
-    }
-    try {
-      // At the first start, libvirt creates the file from a template.
-      Path existing = Files.exists(file) ? file : file.resolveSibling(".");
-      FileStore store = Files.getFileStore(existing);
-      return existing.toRealPath().toString().startsWith("/dev/drbd")
-          || store.name().startsWith("/dev/drbd")
-          || SHARED_FILE_SYSTEMS.contains(store.type());
-    } catch (IOException e) {
-      return false;
-    }
   }
 }

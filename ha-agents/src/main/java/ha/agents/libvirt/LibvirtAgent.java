@@ -229,10 +229,7 @@ public final class LibvirtAgent implements ResourceAgent {
       return AgentResult.failed("not started: " + status.describe());
     }
     Optional<String> problem =
-        clash
-            .map(DomainMonitor::nameClash)
-            .or(xml::uefiStorageProblem)
-            .or(() -> changes.startProblem(call, domain, xml));
+        clash.map(DomainMonitor::nameClash).or(() -> changes.startProblem(call, domain, xml));
     if (problem.isPresent()) {
       return AgentResult.failed("not started: " + problem.get());
     }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A domain's XML, for {@code hactl vm}. */
@@ -77,10 +78,43 @@ public final class LibvirtDefinition implements VmDefinition {
   }
 
   @Override
-  public Optional<StartObstacle> localState() {
-    return xml.uefiStorageProblem()
-        .flatMap(problem ->
-            xml.uefiVariables().map(file -> StartObstacle.missing(file.toString(), problem)));
+  public List<String> writablePaths(Path root) {
+    Stream<String> sources =
+        Stream.of("devices/disk", "devices/filesystem")
+            .flatMap(kind -> xml.root().all(kind).stream())
+            .filter(LibvirtDefinition::keepsData)
+            .flatMap(device -> device.all("source").stream())
+            .flatMap(source ->
+                Stream.concat(
+                    Stream.of("dev", "file", "dir").flatMap(key -> source.attribute(key).stream()),
+                    poolVolume(source, root).stream()));
+    return Stream.concat(sources, xml.uefiVariables().map(Path::toString).stream())
+        .filter(path -> path.startsWith("/"))
+        .toList();
+  }
+
+  /** A CD is always read-only, and libvirt discards the writes to a transient disk. */
+  private static boolean keepsData(XmlTree device) {
+    return device.first("readonly").isEmpty()
+        && device.first("transient").isEmpty()
+        && !device.attribute("device").equals(Optional.of("cdrom"));
+  }
+
+  /** Empty for the pools whose volumes are on the network by their type. */
+  private static Optional<String> poolVolume(XmlTree source, Path root) {
+    if (source.attribute("pool").isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      Path file = root.resolve("etc/libvirt/storage/" + source.attribute("pool").get() + ".xml");
+      XmlTree pool = XmlTree.parse(TextFile.readAny(file));
+      return pool.attribute("type")
+          .filter(Set.of("dir", "fs", "logical", "disk", "zfs")::contains)
+          .flatMap(_ -> pool.text("target/path"))
+          .flatMap(directory -> source.attribute("volume").map(name -> directory + "/" + name));
+    } catch (IOException | InvalidXmlException e) {
+      return Optional.empty(); // The VM cannot start here without its pool.
+    }
   }
 
   @Override

@@ -4,7 +4,6 @@ import ha.model.vm.StartObstacle;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The text that defines a VM for its hypervisor. */
 public interface VmDefinition {
@@ -27,6 +26,14 @@ public interface VmDefinition {
   /** The files and block devices to which the guest can write. */
   List<String> writableDisks();
 
+  /**
+   * The host's files, directories and block devices in which the guest keeps data, including its
+   * UEFI variables.
+   *
+   * @param root the root of the host's file system, which has the hypervisor's storage settings
+   */
+  List<String> writablePaths(Path root);
+
   /** True if a start needs a passed-through USB, PCI or other device of the host. */
   boolean needsHostDevice();
 
@@ -42,15 +49,9 @@ public interface VmDefinition {
    */
   List<StartObstacle> requiredPaths();
 
-  /** Present if this node would keep firmware state where a failover loses it. */
-  default Optional<StartObstacle> localState() {
-    return Optional.empty();
-  }
-
-  /** The reasons why the cluster cannot manage this VM, whose file systems are mounted here. */
+  /** The reasons why the cluster cannot manage this VM. */
   default List<String> problems(String name) {
-    return Stream.concat(errors(name).stream(), localState().map(StartObstacle::text).stream())
-        .toList();
+    return errors(name);
   }
 
   /** True if the text contains a VNC or SPICE password. */

@@ -119,6 +119,15 @@ public record XenDefinition(String text) implements VmDefinition {
   }
 
   @Override
+  public List<String> writablePaths(Path root) {
+    return disks()
+        .filter(XlDisk::writable)
+        .filter(XlDisk::isLocalPath)
+        .map(XlDisk::target)
+        .toList();
+  }
+
+  @Override
   public List<String> problems(String name) {
     return Stream.concat(
             errors(name).stream(),

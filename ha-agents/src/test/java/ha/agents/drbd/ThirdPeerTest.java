@@ -63,7 +63,7 @@ class ThirdPeerTest {
   @Test
   void commonSectionAndDisklessHostsAreRead() throws Exception {
     DrbdConf configuration = DrbdConf.read(dump());
-    assertThat(configuration.asksCluster()).isTrue();
+    assertThat(configuration.isFenced()).isTrue();
     assertThat(configuration.hosts()).containsExactlyInAnyOrder("alice", "bob", "carol");
     assertThat(configuration.diskless()).containsExactly("carol");
     assertThat(configuration.numbers()).isEqualTo(Map.of(0, "alice", 1, "bob", 2, "carol"));

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.host.libvirt.DomainState;
 import ha.host.libvirt.DomainState.Phase;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -78,13 +76,11 @@ final class DomainXmlTest {
   }
 
   @Test
-  void uefiVariablesMustBeAbsentOrReplicated(@TempDir Path local) {
-    DomainXml stateless = domain("<os firmware='efi'><loader stateless='yes'/></os>");
-    assertThat(stateless.problems("web")).isEmpty();
-    assertThat(stateless.uefiStorageProblem()).isEmpty();
-    DomainXml onOneNode = domain("<os firmware='efi'><nvram>" + local + "/vars.fd</nvram></os>");
-    assertThat(onOneNode.problems("web")).isEmpty();
-    assertThat(onOneNode.uefiStorageProblem().orElseThrow()).contains("not on DRBD");
+  void uefiVariablesMustBeAbsentOrHaveAPath() {
+    assertThat(domain("<os firmware='efi'><loader stateless='yes'/></os>").problems("web"))
+        .isEmpty();
+    assertThat(domain("<os firmware='efi'><nvram>/srv/vars.fd</nvram></os>").problems("web"))
+        .isEmpty();
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package ha.api.job;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
+import ha.model.ownership.DiskLocation;
 import ha.model.vm.BootFirmware;
 import ha.model.vm.DiskImage;
 import ha.model.vm.FirmwarePackage;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
  * @param image the result for the image, on the node that has it
  * @param isoBytes the size of the installation medium, if the node has that file
  * @param images the results for {@link VmQuery#images}, by disk
+ * @param disks the disks of {@link VmQuery#vmRecord} that its {@code raw} settings add
  * @param running the names of all running guests; absent if unknown
  */
 public record VmHost(
@@ -32,7 +34,8 @@ public record VmHost(
     Optional<InspectedImage> image,
     Optional<Long> isoBytes,
     SortedMap<String, InspectedImage> images,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> running) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> running,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DiskLocation> disks) {
   /** A report with at most one image. */
   public VmHost(
       HypervisorType hypervisor,
@@ -51,13 +54,15 @@ public record VmHost(
         image,
         isoBytes,
         new TreeMap<>(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   public VmHost {
     missingPackages = List.copyOf(missingPackages);
     bridges = List.copyOf(bridges);
     images = FixedMap.copyOf(images);
+    disks = List.copyOf(disks);
   }
 
   /**

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApplyRequest;
 import ha.api.Endpoints;
+import ha.api.Refusal;
+import ha.core.api.view.WrongVolumes;
 import ha.core.call.ApiReply;
 import ha.core.controller.plan.PlanInputs;
 import ha.model.ResourceId;
@@ -65,6 +67,52 @@ class WrongVolumeTest extends HandlerScene {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          spare     | /dev/drbd101                   | false
+          spare     | /dev/drbd7                     | false
+          spare     | /dev/drbd100                   | true
+          spare     | /dev//drbd100p1                | true
+          spare     | /dev/drbd/by-res/shop-disk/0   | true
+          spare     | /dev/drbd/by-disk/ha/shop-disk | true
+          web       | /dev/drbd101                   | true
+          shop-disk | /dev/ha/shop-disk              | true
+          shop-disk | /dev/mapper/ha-shop--disk      | true
+          """)
+  void anyAgentWithAnotherDeviceIsRefusedButStaysUsable(
+      String needs, String device, boolean wrong) {
+    String yaml = BASE + lun(needs, device);
+    configure(BASE);
+    assertThat(isRefused(yaml)).isEqualTo(wrong);
+    configure(yaml);
+    assertThat(isRefused(yaml + "  db: {agent: dummy}\n")).isFalse();
+  }
+
+  @Test
+  void aVmOnABackingDeviceIsRefused() {
+    configure(BASE);
+    assertThat(preview(BASE + vm("test", "spare", "/dev/ha/spare")).body())
+        .contains("wrong-volume", "is the backing device of the volume spare");
+  }
+
+  private static String lun(String needs, String device) {
+    return "  test: {agent: 'ocf:heartbeat:iSCSILogicalUnit', depends-on: %s, with: {path: '%s'}}\n"
+        .formatted(needs, device);
+  }
+
+  private boolean isRefused(String yaml) {
+    try {
+      WrongVolumes.requireNoNewConflict(
+          activeConfig.orElseThrow(), read(yaml).orElseThrow(), record);
+      return false;
+    } catch (Refusal e) {
+      return true;
+    }
+  }
+
   @Test
   void onlyANewConflictIsRefused() {
     String wrong = BASE + vm("test", "spare", "/dev/drbd100");
@@ -103,6 +151,14 @@ class WrongVolumeTest extends HandlerScene {
     assertThat(VolumeOwnership.conflicts(activeConfig.orElseThrow(), record))
         .extracting(conflict -> conflict.resource().value())
         .containsExactly("test");
+
+    String typed =
+        "vms: {db: {volume: spare, disks: {root: {}}, networks: {lan: {bridge: br0}}}}\n";
+    configure(BASE + typed);
+    assertThat(isRefused(BASE + lun("spare", "/dev/drbd101") + typed)).isTrue();
+    String raw = "raw: \"<devices><disk><source dev='/dev/drbd%d'/></disk></devices>\", volume:";
+    assertThat(isRefused(BASE + typed.replace("volume:", raw.formatted(100)))).isTrue();
+    assertThat(isRefused(BASE + typed.replace("volume:", raw.formatted(102)))).isFalse();
   }
 
   private boolean isPlaced() {
@@ -135,7 +191,7 @@ class WrongVolumeTest extends HandlerScene {
               7900,
               Stream.of(ALICE, BOB)
                   .map(node ->
-                      new ManagedVolume.Backing(node, "127.0.0.1", "ha", "lv", Optional.empty()))
+                      new ManagedVolume.Backing(node, "127.0.0.1", "ha", name, Optional.empty()))
                   .toList(),
               Optional.empty(),
               true,

@@ -5,7 +5,6 @@ import ha.api.Here;
 import ha.api.NodeCheckup;
 import ha.api.NodeFacts;
 import ha.api.NodeLacks;
-import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.api.Product;
 import ha.api.RequestError;
@@ -66,7 +65,7 @@ final class LocalCallAdapter implements LocalHandlers.HostCalls, AutoCloseable {
 
   private final NodeConfig config;
   private final BlackBox blackBox;
-  private final Function<NodeNeeds, List<Lack>> agents;
+  private final Function<NodeNeeds, NodeLacks> agents;
   private final NodeServices services;
   private final Loop loop;
   private final RecentLog log;
@@ -80,7 +79,7 @@ final class LocalCallAdapter implements LocalHandlers.HostCalls, AutoCloseable {
       NodeConfig config,
       NodeHost host,
       BlackBox blackBox,
-      Function<NodeNeeds, List<Lack>> agents,
+      Function<NodeNeeds, NodeLacks> agents,
       List<Object> otherHandlers,
       Loop loop) {
     this.config = config;
@@ -137,7 +136,7 @@ final class LocalCallAdapter implements LocalHandlers.HostCalls, AutoCloseable {
 
   @Override
   public NodeLacks lacks(NodeNeeds needs) {
-    return new NodeLacks(config.node(), agents.apply(needs));
+    return agents.apply(needs);
   }
 
   @Override

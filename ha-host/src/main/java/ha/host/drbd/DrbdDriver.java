@@ -168,6 +168,11 @@ public final class DrbdDriver {
     return errors.replaceAll(",?\\s*but got .*", "");
   }
 
+  /** Changes only this option of a running resource. */
+  public static List<String> setFencing(String resource, boolean drbd9) {
+    return admin(drbd9 ? "net-options" : "disk-options", "--fencing=" + DrbdConf.POLICY, resource);
+  }
+
   /** Sets the size, and resynchronizes nothing. */
   public static List<String> resizeTo(String target, boolean withoutPeer, long kib) {
     return resize(target, withoutPeer, List.of("--size=" + kib + "K"));

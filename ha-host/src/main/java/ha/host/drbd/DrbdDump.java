@@ -1,8 +1,12 @@
 package ha.host.drbd;
 
 import ha.host.ToolText;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -38,6 +42,60 @@ public record DrbdDump(String text) {
         .flatMap(section -> ADDRESS.matcher(section).results())
         .map(match -> new DrbdAddress(match.group(1), Integer.parseInt(match.group(2))))
         .toList();
+  }
+
+  private static final Pattern FILE = Pattern.compile("(?m)^# defined at (/.*):\\d+$");
+  private static final Pattern VOLUME = Pattern.compile("\\bvolume\\s+([0-9]{1,5})\\s*\\{");
+  private static final Pattern BACKING = Pattern.compile("(?m)^\\s*disk\\s+\"?(/[^\\s;\"]+)");
+
+  /** A DRBD device of one host. {@code backing} is empty without a disk. */
+  public record LocalDevice(String resource, int volume, int minor, String backing) {
+    /** The device, and the links that DRBD's udev rules create for it. */
+    public List<String> names() {
+      String link = "/dev/drbd/by-res/" + resource;
+      return Stream.of(
+              "/dev/drbd" + minor,
+              link + "/" + volume,
+              volume == 0 ? link : "",
+              backing.replaceFirst("^/dev/", "/dev/drbd/by-disk/"))
+          .filter(name -> name.startsWith("/dev/drbd"))
+          .toList();
+    }
+  }
+
+  /** The file that defines the resource. */
+  public Optional<String> file() {
+    return ToolText.found(FILE, text).findFirst();
+  }
+
+  /** The dump repeats inherited devices in the section of each host. */
+  public List<LocalDevice> devices(String resource, String host) {
+    Matcher on =
+        Pattern.compile("(?m)^\\s*on\\s+\"?" + Pattern.quote(host) + "[.\"\\s][^{]*\\{")
+            .matcher(text);
+    if (!on.find()) {
+      return List.of();
+    }
+    String own = DrbdConf.section(text, on.end());
+    Map<Integer, String> volumes = new TreeMap<>();
+    VOLUME
+        .matcher(own)
+        .results()
+        .forEach(
+            one -> volumes.put(Integer.valueOf(one.group(1)), DrbdConf.section(own, one.end())));
+    List<LocalDevice> devices = new ArrayList<>();
+    (volumes.isEmpty() ? Map.of(0, own) : volumes)
+        .forEach((number, settings) ->
+            new DrbdDump(settings)
+                .minors()
+                .forEach(minor ->
+                    devices.add(
+                        new LocalDevice(
+                            resource,
+                            number,
+                            minor,
+                            ToolText.found(BACKING, settings).findFirst().orElse("")))));
+    return devices;
   }
 
   /** The path of our fence-peer handler, if it is absolute. The resource overrides "common". */

@@ -19,6 +19,12 @@ public record VolumeConflict(
     if (actual.isEmpty()) {
       return uses + "is not the device of its volume " + expected.orElse("");
     }
+    if (!device.startsWith("/dev/drbd")) {
+      return uses
+          + "is the backing device of the volume "
+          + actual.get()
+          + ", so its writes would bypass DRBD";
+    }
     return uses
         + "belongs to the volume "
         + actual.get()

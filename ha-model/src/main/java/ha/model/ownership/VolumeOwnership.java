@@ -36,8 +36,11 @@ import java.util.stream.Stream;
 public final class VolumeOwnership {
   private static final Pattern DEVICE =
       Pattern.compile("(?<![\\w./-])/dev/drbd(\\d+|[/_][\\w./-]+)");
+  private static final Pattern ANY_DEVICE = Pattern.compile("(?<![\\w./-])/+dev/[\\w./+-]+");
   private static final Pattern XML_DISK = Pattern.compile("<source\\s[^<>]*>");
   private static final Pattern XML_COMMENT = Pattern.compile("(?s)<!--.*?(-->|\\z)");
+
+  private static final String BY_DISK = "/dev/drbd/by-disk/";
 
   private final List<ManagedVolume> volumes;
   private final Map<ResourceId, List<ManagedVolume>> files = new TreeMap<>();
@@ -45,9 +48,12 @@ public final class VolumeOwnership {
   private final List<Primitive> drbdResources;
   private final SortedMap<ResourceId, DeviceUser> users = new TreeMap<>();
 
+  /** The users of which it is unknown how they use a device, such as those with an OCF agent. */
+  private final Set<ResourceId> opaque = new TreeSet<>();
+
   private record DeviceUser(ResourceId id, List<String> devices, Optional<String> uuid) {
     boolean names(ManagedVolume volume) {
-      return devices.stream().anyMatch(volume::isAt);
+      return devices.stream().anyMatch(device -> isAt(volume, device));
     }
 
     boolean wasCreatedOn(ManagedVolume volume) {
@@ -90,20 +96,54 @@ public final class VolumeOwnership {
     }
   }
 
+  private static List<String> devices(String definition) {
+    return drbdDevices(paths(diskSettings(definition)));
+  }
+
   /** A comment or a description may mention a former disk. */
-  private static List<String> devices(String text) {
-    Stream<String> settings =
-        text.stripLeading().startsWith("<")
-            ? XML_DISK
-                .matcher(XML_COMMENT.matcher(text).replaceAll(""))
-                .results()
-                .map(match -> match.group())
-            : text.lines().map(line -> line.split("#", 2)[0]);
+  private static Stream<String> diskSettings(String text) {
+    return text.stripLeading().startsWith("<")
+        ? XML_DISK
+            .matcher(XML_COMMENT.matcher(text).replaceAll(""))
+            .results()
+            .map(match -> match.group())
+        : text.lines().map(line -> line.split("#", 2)[0]);
+  }
+
+  /** The canonical names of the devices that these texts mention. */
+  private static Stream<String> paths(Stream<String> settings) {
     return settings
-        .flatMap(setting -> DEVICE.matcher(setting).results())
+        .flatMap(setting -> ANY_DEVICE.matcher(setting).results())
+        .flatMap(match -> DeviceName.of(match.group().replaceFirst("^/+", "/")).stream())
+        .map(DeviceName::path)
+        .distinct();
+  }
+
+  private static List<String> drbdDevices(Stream<String> paths) {
+    return paths
+        .flatMap(path -> DEVICE.matcher(path).results())
         .map(match -> match.group())
         .distinct()
         .toList();
+  }
+
+  /** The devices in the parameters of a resource that is no VM and does more than observe. */
+  private static Stream<String> parameterPaths(Primitive resource) {
+    return resource.agent().has(AgentTrait.VIRTUAL_MACHINE)
+            || resource.agent().has(AgentTrait.OBSERVER)
+        ? Stream.empty()
+        : paths(resource.parameters().stream().flatMap(set -> set.values().values().stream()));
+  }
+
+  private static boolean isAt(ManagedVolume volume, String device) {
+    return volume.isAt(device)
+        || (device.startsWith(BY_DISK) && isBackedBy(volume, device.replace(BY_DISK, "/dev/")));
+  }
+
+  private static boolean isBackedBy(ManagedVolume volume, String device) {
+    return volume.disks().stream()
+        .flatMap(disk -> disk.replicas().stream())
+        .anyMatch(one -> device.equals("/dev/" + one.volumeGroup() + "/" + one.logicalVolume()));
   }
 
   /** The resources that must not start. Reads no files. */
@@ -116,8 +156,22 @@ public final class VolumeOwnership {
     for (VmRecord vm : record.vms()) {
       if (definitions.vms().containsKey(vm.name()) && vm.spec().fileSystem().isEmpty()) {
         List<String> disks =
-            vm.attached(VmDevice.DeviceType.DISK).stream().map(VmDevice::source).toList();
+            Stream.concat(
+                    vm.attached(VmDevice.DeviceType.DISK).stream().map(VmDevice::source),
+                    rawDevices(definitions, vm.name()).stream())
+                .toList();
         ownership.users.put(vm.name(), new DeviceUser(vm.name(), disks, Optional.of(vm.uuid())));
+      }
+    }
+    for (Primitive resource : definitions.primitives()) {
+      List<String> devices =
+          definitions.vms().containsKey(resource.id())
+              ? rawDevices(definitions, resource.id())
+              : drbdDevices(parameterPaths(resource));
+      if (!devices.isEmpty() && !ownership.users.containsKey(resource.id())) {
+        ownership.users.put(
+            resource.id(), new DeviceUser(resource.id(), devices, Optional.empty()));
+        ownership.opaque.add(resource.id());
       }
     }
     List<ManagedVolume> deleted = deletedVolumes(record);
@@ -132,37 +186,42 @@ public final class VolumeOwnership {
         .toList();
   }
 
+  private static List<String> rawDevices(Definitions definitions, ResourceId vm) {
+    return Optional.ofNullable(definitions.vms().get(vm))
+        .flatMap(spec -> VmDiskSource.of(vm, spec))
+        .map(raw -> devices(raw.text()))
+        .orElse(List.of());
+  }
+
   /**
-   * Resources of other agents that name a volume without depending on it. They may only read it.
+   * The resources that name the logical volume below a managed volume, or the disk of a typed VM.
+   * No dependency makes that safe. Reads no files.
    */
-  public static List<VolumeConflict> suspects(
-      Definitions definitions, List<ManagedVolume> volumes) {
-    VolumeOwnership ownership = new VolumeOwnership(definitions, volumes, _ -> Optional.empty());
+  public static List<VolumeConflict> intruders(Definitions definitions, ClusterRecord record) {
+    SortedMap<ResourceId, List<String>> named = new TreeMap<>();
+    definitions.primitives().forEach(one -> named.put(one.id(), parameterPaths(one).toList()));
+    VmDiskSource.all(definitions)
+        .forEach(vm -> named.put(vm.vm(), paths(diskSettings(vm.text())).toList()));
     List<VolumeConflict> found = new ArrayList<>();
-    for (Primitive resource : definitions.primitives()) {
-      if (ownership.users.containsKey(resource.id())
-          || resource.agent().has(AgentTrait.VIRTUAL_MACHINE)) {
-        continue;
-      }
-      List<String> devices =
-          resource.parameters().stream()
-              .flatMap(set -> set.values().values().stream())
-              .flatMap(value -> DEVICE.matcher(value).results())
-              .map(match -> match.group())
-              .distinct()
-              .toList();
-      DeviceUser user = new DeviceUser(resource.id(), devices, Optional.empty());
+    named.forEach((resource, devices) -> {
       for (String device : devices) {
-        ownership
-            .volumeAt(device)
-            .map(ManagedVolume::name)
-            .filter(name -> !ownership.dependsOn(user, name.value()))
-            .ifPresent(name ->
+        record.volumes().stream()
+            .filter(volume ->
+                isBackedBy(volume, device)
+                    || (!volume.hasFiles()
+                        && isAt(volume, device)
+                        && record
+                            .vmWithId(volume.id())
+                            .map(VmRecord::name)
+                            .filter(vm -> definitions.vms().containsKey(vm) && !vm.equals(resource))
+                            .isPresent()))
+            .findFirst()
+            .ifPresent(volume ->
                 found.add(
                     new VolumeConflict(
-                        user.id(), device, ownership.unusedDependency(user), Optional.of(name))));
+                        resource, device, Optional.empty(), Optional.of(volume.name()))));
       }
-    }
+    });
     return found;
   }
 
@@ -210,15 +269,16 @@ public final class VolumeOwnership {
 
   /** The volume that has this device now, whichever resource it belongs to. */
   public Optional<ManagedVolume> volumeAt(String device) {
-    return volumes.stream().filter(volume -> volume.isAt(device)).findFirst();
+    return volumes.stream().filter(volume -> isAt(volume, device)).findFirst();
   }
 
-  /** A missing dependency alone is no conflict, because such a configuration can work. */
+  /** For a VM or file system, a missing dependency alone is no conflict, because that can work. */
   private Optional<VolumeConflict> conflict(DeviceUser user, String device) {
     Optional<ManagedVolume> actual = volumeAt(device);
     if (actual.isEmpty()) {
       boolean mayBeManual =
-          !device.matches("/dev/drbd\\d+")
+          opaque.contains(user.id())
+              || !device.matches("/dev/drbd\\d+")
               || required(user).anyMatch(name -> named(name).isEmpty());
       return unusedDependency(user)
           .filter(_ -> !mayBeManual)
@@ -227,15 +287,18 @@ public final class VolumeOwnership {
     ManagedVolume volume = actual.get();
     String name = volume.name().value();
     boolean declared = dependsOn(user, name);
-    boolean taken = others(user).anyMatch(other -> other.names(volume) && dependsOn(other, name));
-    if (user.wasCreatedOn(volume) || (declared && !taken)) {
+    boolean taken =
+        others(user)
+            .filter(other -> !declared || !opaque.contains(other.id()))
+            .anyMatch(other -> other.names(volume) && dependsOn(other, name));
+    if (user.wasCreatedOn(volume) || (declared && (!taken || opaque.contains(user.id())))) {
       return Optional.empty();
     }
     // With a manual device among the disks, an unused dependency may provide that device.
     Optional<String> expected =
         unusedDependency(user)
             .filter(_ -> user.devices().stream().allMatch(each -> volumeAt(each).isPresent()));
-    return expected.isPresent() || (taken && !declared)
+    return expected.isPresent() || (!declared && (taken || opaque.contains(user.id())))
         ? Optional.of(new VolumeConflict(user.id(), device, expected, Optional.of(volume.name())))
         : Optional.empty();
   }

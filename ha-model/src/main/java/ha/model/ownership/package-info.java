@@ -1,4 +1,4 @@
-/** Determines which managed volumes belong to a VM or file system. */
+/** Determines which volumes belong to a VM or file system, and whether a VM has other disks. */
 @NullMarked
 package ha.model.ownership;
 

@@ -9,6 +9,7 @@ import ha.model.definition.MigrationVolumes;
 import ha.model.definition.Rule;
 import ha.model.ledger.OperatorOverride.Move;
 import ha.model.message.Fix;
+import ha.model.ownership.UnreplicatedDisk;
 import ha.model.ownership.VolumeConflict;
 import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Remedy;
@@ -97,6 +98,9 @@ final class BanExplainer {
     }
     if (id.startsWith(VolumeConflict.CONSTRAINT)) {
       return plain(reason, "its disk is not its own volume; see hactl status");
+    }
+    if (id.startsWith(UnreplicatedDisk.CONSTRAINT)) {
+      return plain(reason, "one of its disks is not replicated to that node; see hactl status");
     }
     if (id.startsWith("replica-behind/")) {
       return plain(

@@ -48,9 +48,6 @@ public final class HostPreparation {
   public List<String> pendingChanges() {
     List<String> changes = new ArrayList<>();
     enabledServices().forEach(service -> changes.add("disable the service " + service));
-    if (needsFilter()) {
-      changes.add("hide DRBD devices from LVM, in " + LvmFilter.LOCAL_FILE);
-    }
     return changes;
   }
 
@@ -66,9 +63,6 @@ public final class HostPreparation {
                 SetupCode.HOST_NOT_PREPARED, String.valueOf(e.getMessage()), e.remedy()));
       }
     }
-    if (needsFilter()) {
-      LvmFilter.add(source).ifPresent(issues::add);
-    }
     return issues;
   }
 
@@ -76,14 +70,6 @@ public final class HostPreparation {
     return SERVICES.stream()
         .filter(name -> source.says("systemctl", "is-enabled", name).isPresent())
         .toList();
-  }
-
-  /** The filter would hide a volume group that the host itself has on DRBD. */
-  private boolean needsFilter() {
-    return LvmFilter.check(source)
-            .filter(issue -> issue.gravity() == PreflightIssue.Severity.WARNS)
-            .isPresent()
-        && physicalVolumes().stream().noneMatch(row -> row.disk().startsWith("/dev/drbd"));
   }
 
   private List<LvmRow> physicalVolumes() {

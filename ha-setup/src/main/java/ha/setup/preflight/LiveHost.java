@@ -75,8 +75,6 @@ public final class LiveHost {
       softdog();
       otherManagers();
       migrationNetwork();
-      LvmFilter.check(source, definitions).ifPresent(issues::add);
-      InitramfsRules.check(source).ifPresent(issues::add);
       software.putAll(SoftwareVersions.of(source, issues::add));
       certificates.addAll(DeviceCertificates.of(definitions, config.node(), issues::add));
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.setup.preflight.HostFacts.WatchdogFound;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -20,42 +19,11 @@ final class HostPreparationTest {
 
   @BeforeEach
   void installDebian() throws IOException {
-    machine =
-        FakeMachine.in(root)
-            .says("lvmconfig", "devices {\n\tglobal_filter=\"a|.*|\"\n}\n")
-            .file("/etc/lvm/lvmlocal.conf", "local {\n}\n");
+    machine = FakeMachine.in(root);
   }
 
   private HostPreparation host() {
     return new HostPreparation(machine.source());
-  }
-
-  @Test
-  void theFilterIsAddedOnce() throws IOException {
-    var _ = host().makeChanges();
-    var _ = host().makeChanges();
-
-    assertThat(Files.readString(root.resolve("etc/lvm/lvmlocal.conf")))
-        .startsWith("local {")
-        .containsOnlyOnce("global_filter = [ \"r|^/dev/drbd|\" ]");
-  }
-
-  @Test
-  void theOwnersFilterIsNotReplaced() {
-    machine.says("lvmconfig", "devices {\n\tglobal_filter=[\"r|/dev/zd.*|\"]\n}\n");
-
-    assertThat(host().makeChanges())
-        .extracting(PreflightIssue::code)
-        .containsExactly(Optional.of(SetupCode.LVM_SCANS_DRBD.code()));
-    assertThat(root.resolve("etc/lvm/lvmlocal.conf")).hasContent("local {\n}\n");
-  }
-
-  @Test
-  void aVolumeGroupOfTheHostOnDrbdIsNotHidden() {
-    machine.says(
-        "lvm pvs", "{\"report\":[{\"pv\":[{\"pv_name\":\"/dev/drbd0\",\"vg_name\":\"own\"}]}]}");
-
-    assertThat(host().pendingChanges()).isEmpty();
   }
 
   @Test

@@ -16,9 +16,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -228,41 +226,5 @@ class LiveHostTest {
 
     assertThat(codes(NODE, pair.formatted("[nas]"))).contains("softdog-only-fence");
     assertThat(codes(NODE, pair.formatted("[[pdu], [nas]]"))).doesNotContain("softdog-only-fence");
-  }
-
-  @Test
-  void theLvmFilterMustRejectDrbdDevices() throws Exception {
-    machine.file("/etc/lvm/lvm.conf", "");
-    assertThat(warnsAboutLvm("['a|.*|']")).isTrue();
-    assertThat(codes(NODE, CLUSTER)).doesNotContain("lvm-scans-drbd");
-    assertThat(warnsAboutLvm("['a|.*|','r|^/dev/drbd|']")).isTrue();
-    assertThat(warnsAboutLvm("['r|^/dev/drbd|','a|.*|']")).isTrue();
-    assertThat(warnsAboutLvm("['r|^/dev/drbd|','r|^/dev/block/147:|','a|.*|']")).isFalse();
-    assertThat(warnsAboutLvm("['r|/dev/zd.*|']")).isTrue();
-    assertThat(warnsAboutLvm("'r|^/dev/drbd|'")).isFalse();
-    assertThat(warnsAboutLvm("['a|^/dev/sd|','r/.*/']")).isFalse();
-  }
-
-  private boolean warnsAboutLvm(String filter) throws Exception {
-    machine.says("lvmconfig", "devices {\n\tglobal_filter=" + filter.replace('\'', '"') + "\n}\n");
-    String vm =
-        """
-          disk: {agent: drbd, with: {resource: r0}, promotable: {}}
-          vm: {agent: libvirt, with: {config: /etc/vm.xml}}
-        """;
-    return codes(NODE, CLUSTER + vm).contains("lvm-scans-drbd");
-  }
-
-  @Test
-  void anInitramfsWithMdadmMustBeNewerThanTheVolumes() throws Exception {
-    machine.file("/etc/udev/rules.d/59-ha-web-disk.rules", "");
-    machine.file("/boot/initrd.img-6.12.0", "");
-    Files.setLastModifiedTime(
-        machine.source().at("/boot/initrd.img-6.12.0"), FileTime.from(Instant.EPOCH));
-    assertThat(codes(NODE, CLUSTER)).doesNotContain("initramfs-outdated");
-    machine.file("/usr/share/initramfs-tools/hooks/mdadm", "");
-    assertThat(codes(NODE, CLUSTER)).contains("initramfs-outdated");
-    machine.file("/boot/initrd.img-6.12.0", "rebuilt");
-    assertThat(codes(NODE, CLUSTER)).doesNotContain("initramfs-outdated");
   }
 }

@@ -37,7 +37,6 @@ ENV{DM_UDEV_DISABLE_OTHER_RULES_FLAG}="1"
     return text.toString();
   }
 
-  /** An unchanged file keeps its time, which the doctor compares with that of the initramfs. */
   void writeTo(StorageHost host) throws IOException, InterruptedException {
     String text = text(host.read("/proc/sys/kernel/hostname").orElse("").strip());
     if (!host.read(path()).equals(Optional.of(text))) {

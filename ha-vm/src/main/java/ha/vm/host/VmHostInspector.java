@@ -1,5 +1,6 @@
 package ha.vm.host;
 
+import ha.agents.guest.DiskLocator;
 import ha.agents.xen.XenQueries;
 import ha.api.job.VmHost;
 import ha.api.job.VmHost.HypervisorFacts;
@@ -12,14 +13,18 @@ import ha.host.xen.Domain;
 import ha.host.xen.XenDriver;
 import ha.host.xen.XenInfo;
 import ha.model.NodeName;
+import ha.model.ownership.DiskLocation;
+import ha.model.ownership.VmDiskSource;
 import ha.model.system.HostPackages;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.LibraryImage;
+import ha.model.vm.VmRecord;
 import ha.storage.host.StorageHost;
 import ha.storage.host.StorageTools;
 import ha.vm.image.ImageTools;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +40,15 @@ public record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) 
     boolean dom0 = tools.host().read("/proc/xen/capabilities").orElse("").contains("control_d");
     HypervisorType type = query.hypervisor().orElse(dom0 ? HypervisorType.XEN : HypervisorType.KVM);
     if (type == HypervisorType.KVM && dom0) {
-      return onlyProblem(HypervisorType.XEN, Optional.of("a Xen host has no KVM"));
+      return onlyProblem(HypervisorType.XEN, Optional.of("a Xen host has no KVM"), List.of());
     }
     if (query.vmRecord().isPresent()) {
-      return onlyProblem(type, VmStepRunner.obstacle(tools.host(), query.vmRecord().get()));
+      VmRecord vm = query.vmRecord().get();
+      DiskLocator locator = new DiskLocator(Path.of("/"));
+      return onlyProblem(
+          type,
+          VmStepRunner.obstacle(tools.host(), vm),
+          VmDiskSource.of(vm.name(), vm.spec()).flatMap(locator::locate).orElse(List.of()));
     }
     Optional<DiskImage> image = query.image().flatMap(file -> file.on(node));
     List<String> missing = missingPackages(type, image.isPresent() || !query.images().isEmpty());
@@ -69,7 +79,8 @@ public record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) 
             : Optional.empty(),
         isoBytes(type),
         missing.isEmpty() ? images() : new TreeMap<>(),
-        dom0 ? facts.map(HypervisorFacts::domains) : runningInLibvirt());
+        dom0 ? facts.map(HypervisorFacts::domains) : runningInLibvirt(),
+        List.of());
   }
 
   /** Emulated guests also run on a host without KVM. */
@@ -84,9 +95,19 @@ public record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) 
     }
   }
 
-  private static VmHost onlyProblem(HypervisorType type, Optional<String> problem) {
+  private static VmHost onlyProblem(
+      HypervisorType type, Optional<String> problem, List<DiskLocation> disks) {
     return new VmHost(
-        type, List.of(), problem, Optional.empty(), List.of(), Optional.empty(), Optional.empty());
+        type,
+        List.of(),
+        problem,
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.empty(),
+        disks);
   }
 
   private SortedMap<String, InspectedImage> images() throws IOException, InterruptedException {

@@ -542,6 +542,7 @@ final class TypedVmJobsTest {
         Optional.empty(),
         Optional.empty(),
         new TreeMap<>(Map.of("root", new InspectedImage(3 * GIB, imageObstacle))),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 }

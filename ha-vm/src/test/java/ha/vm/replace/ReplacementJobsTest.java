@@ -354,7 +354,8 @@ final class ReplacementJobsTest {
             Optional.empty(),
             Optional.empty(),
             new TreeMap<>(),
-            Optional.of(List.of("payroll")));
+            Optional.of(List.of("payroll")),
+            List.of());
     return new HostInventory(
         node,
         node.value(),

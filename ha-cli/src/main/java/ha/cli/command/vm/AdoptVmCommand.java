@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
     name = "adopt",
     description = {
       "Put a VM that is running on this node under the control of the cluster, without a restart.",
-      "Its disks must be on volumes or file systems that the cluster manages."
+      "Its disks must be on DRBD or on shared storage."
     })
 final class AdoptVmCommand implements Callable<Integer> {
 
@@ -91,7 +91,8 @@ final class AdoptVmCommand implements Callable<Integer> {
     Map<String, Object> resource = resource(xen, storage);
     Optional<String> hosts =
         volumes.stream()
-            .filter(volume -> volume.name().equals(storage.getFirst().id()))
+            .filter(volume ->
+                storage.stream().limit(1).map(DiskResource::id).anyMatch(volume.name()::equals))
             .map(ManagedVolume::migrationHosts)
             .findFirst();
     if (!context.json()) {
@@ -142,7 +143,10 @@ final class AdoptVmCommand implements Callable<Integer> {
   private static Map<String, Object> resource(boolean xen, List<DiskResource> storage) {
     Map<String, Object> resource = new LinkedHashMap<>();
     resource.put("agent", xen ? HypervisorType.XEN_AGENT : HypervisorType.LIBVIRT_AGENT);
-    resource.put("depends-on", storage.stream().map(disk -> disk.id().value()).distinct().toList());
+    if (!storage.isEmpty()) {
+      resource.put(
+          "depends-on", storage.stream().map(disk -> disk.id().value()).distinct().toList());
+    }
     // Otherwise, the cluster could move the VM to a node with fewer resources immediately.
     resource.put("stickiness", "1000");
     if (storage.stream().allMatch(DiskResource::migratable)) {
@@ -162,16 +166,9 @@ final class AdoptVmCommand implements Callable<Integer> {
     if (vm.writableDisks().isEmpty()) {
       throw unsupported("no writable disk was found", "add the VM with hactl resource add");
     }
-    return vm.writableDisks().stream()
-        .map(disk ->
-            resources
-                .of(disk)
-                .orElseThrow(() ->
-                    unsupported(
-                        "its disk " + disk + " is not on storage that the cluster manages",
-                        "shut the VM down, and copy the disk with hactl vm create NEW-NAME --image "
-                            + disk
-                            + " --format FORMAT --no-cloud-init")))
+    // The preview refuses a disk that is neither replicated nor shared.
+    return vm.writablePaths(Path.of("/")).stream()
+        .flatMap(disk -> resources.of(disk).stream())
         .toList();
   }
 

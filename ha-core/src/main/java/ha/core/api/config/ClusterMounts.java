@@ -2,21 +2,18 @@ package ha.core.api.config;
 
 import ha.api.NodeLacks.Lack;
 import ha.model.ResourceId;
-import ha.model.definition.AgentRef;
-import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
 import ha.model.definition.MountedFileSystem;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ownership.DiskRule;
 import ha.model.snapshot.GuestDigest;
 import ha.model.vm.StartObstacle;
-import ha.model.yaml.check.ResourceDependencies;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The file systems that the cluster mounts.
@@ -43,25 +40,11 @@ public record ClusterMounts(List<MountedFileSystem> mounts, Set<ResourceId> prep
     if (vms.isEmpty()) {
       return Set.of();
     }
-    List<Primitive> providers =
-        definitions.primitives().stream().filter(p -> hasUnknownEffects(p.agent())).toList();
-    ResourceDependencies dependencies = new ResourceDependencies(definitions);
+    DiskRule rule = new DiskRule(definitions);
     return vms.stream()
         .map(Primitive::id)
-        .filter(vm -> providers.stream().anyMatch(p -> dependencies.dependsOn(vm, p.id())))
+        .filter(rule::isPrepared)
         .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private static boolean hasUnknownEffects(AgentRef agent) {
-    return Stream.of(
-            AgentTrait.DRBD,
-            AgentTrait.FILESYSTEM,
-            AgentTrait.LOCK_MANAGER,
-            AgentTrait.VIRTUAL_IP,
-            AgentTrait.VIRTUAL_MACHINE,
-            AgentTrait.PING,
-            AgentTrait.OBSERVER)
-        .noneMatch(agent::has);
   }
 
   /**

@@ -10,6 +10,7 @@ import ha.model.backup.BackupSubject;
 import ha.model.definition.DrbdVolumes;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.message.Fix;
+import ha.model.ownership.DiskRule;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFiles;
 import java.util.ArrayList;
@@ -35,6 +36,12 @@ record RestoreAnswer(JudgedVm vm) {
                         + place.type(),
                     Fix.advice(
                         "stop it for each backup, or restore it to OCFS2 or to its own volume"))));
+    for (String disk : DiskRule.foreignDisks(vm.name(), vm.definitions(), vm.view().record())) {
+      answer.fault(
+          VerdictCode.VM_NOT_BACKED_UP.reason(
+              "no backup contains " + disk + ", which is not on a volume",
+              Fix.advice("move it to a volume, or back it up in another way")));
+    }
     if (vm.definitions().backup().isEmpty()) {
       answer.fault(NO_REPOSITORY);
     } else {

@@ -13,6 +13,7 @@ import ha.model.ownership.VolumeOwnership;
 import ha.model.plan.Problem;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reports and refuses resources that name a device which is not their own volume. */
 public final class WrongVolumes {
@@ -27,8 +28,8 @@ public final class WrongVolumes {
   /** An existing conflict does not block other changes. */
   public static void requireNoNewConflict(Definitions now, Definitions next, ClusterRecord record)
       throws Refusal {
-    List<VolumeConflict> known = VolumeOwnership.conflicts(now, record);
-    for (VolumeConflict conflict : VolumeOwnership.conflicts(next, record)) {
+    List<VolumeConflict> known = refused(now, record);
+    for (VolumeConflict conflict : refused(next, record)) {
       if (known.stream()
           .noneMatch(old ->
               old.resource().equals(conflict.resource())
@@ -37,6 +38,13 @@ public final class WrongVolumes {
             RequestError.WRONG_VOLUME, "in the new configuration, " + conflict.text(), FIX);
       }
     }
+  }
+
+  private static List<VolumeConflict> refused(Definitions definitions, ClusterRecord record) {
+    return Stream.concat(
+            VolumeOwnership.conflicts(definitions, record).stream(),
+            VolumeOwnership.intruders(definitions, record).stream())
+        .toList();
   }
 
   public static List<StatusProblem> problems(Definitions definitions, ClusterRecord record) {

@@ -54,7 +54,7 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
             .filter(order -> !without.equals(Optional.of(order)))
             .toList();
     Definitions overlaid =
-        WrongVolumeGuard.apply(
+        StorageGuard.apply(
             UnfinishedVms.apply(
                 EffectiveConfig.apply(definitions, orders, at),
                 record,

@@ -85,7 +85,7 @@ record DrbdSetupCheck(Path socket) implements ReadinessCheck {
       CheckedServer server, ManagedVolume volume, DrbdDump dump) throws InterruptedException {
     String file = ManagedDrbdFile.path(volume.name().value());
     String undo = "undo the edit, or delete the file so that the cluster writes it again";
-    if (!dump.settings().asksCluster()) {
+    if (!dump.settings().isFenced()) {
       return CheckedServer.problem(
           file + " lacks the cluster's fencing policy or fence-peer handler", undo);
     }

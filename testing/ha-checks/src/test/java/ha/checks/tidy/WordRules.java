@@ -51,6 +51,9 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               Pattern.compile("ha-setup/.*/(BridgeAdvice|InterfacesAdviceTest)\\.java"),
               // The name of the sysfs directory with the devices below a block device.
               Pattern.compile("ha-backup/.*/DiskCourtesy(Test)?\\.java"),
+              Pattern.compile("ha-agents/.*/DiskLocator(Test)?\\.java"),
+              // The name of DRBD's fencing policy.
+              Pattern.compile(".*/(DrbdFencingReport|ManualVolumesTest)\\.java"),
               // Writes CIBs and reads Pacemaker's answers.
               Pattern.compile("ha-pacemaker/.*/fuzz/.*|.*/understood-differences\\.txt"),
               Pattern.compile(".*/other-words\\.properties"),
