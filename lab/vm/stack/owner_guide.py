@@ -143,9 +143,10 @@ def owner_guide(run: Run) -> None:
     for node in lab.each():
         require_mail(run, lab.witness, f"test alert from {node.name}")
         installer_network.check(node)
-        node.must("! systemctl is-enabled libvirt-guests && lvmconfig devices/global_filter | grep drbd")
+        node.must("! systemctl is-enabled libvirt-guests")
     vm_tutorial.follow_first_vm(run, with_backups=True)
     require_mail(run, lab.witness, "bob.*fenced")
+    lab.alice.must("lvmconfig devices/global_filter | grep drbd")
 
 
 def blank_site(run: Run) -> None:

@@ -63,11 +63,6 @@ public final class LvmDriver {
         output -> ToolText.found(FREE_GROUP, output).toList());
   }
 
-  public static ToolQuery<LvmDeviceSettings> deviceSettings() {
-    return ToolQuery.lines(List.of("lvmconfig", "--typeconfig", "full", "devices"))
-        .map(LvmDeviceSettings::new);
-  }
-
   /** Like {@link #logicalVolumes}, but also on the disks that the devices file does not list. */
   public static ToolQuery<List<LvmRow>> logicalVolumesOnAllDisks() {
     return report("lvs", "vg_name,lv_name,lv_tags", "--devicesfile", "");
