@@ -49,7 +49,7 @@ record PruneRunner(NodeStep run) {
 
   private void readPart() throws IOException, InterruptedException {
     BackupSettings settings = detail().settings();
-    check()
+    repository()
         .readPart(
             new PruneReads(run.job()).current(),
             settings.checkParts().orElseThrow(),

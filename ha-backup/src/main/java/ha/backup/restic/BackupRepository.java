@@ -31,6 +31,9 @@ public interface BackupRepository {
 
   void checkStructure() throws IOException, InterruptedException;
 
+  void readPart(int part, int parts, Optional<Long> bytesPerSecond)
+      throws IOException, InterruptedException;
+
   RepositoryContents contents(Duration timeout) throws IOException, InterruptedException;
 
   BackupManifest manifest(RepositoryContents contents, String id)

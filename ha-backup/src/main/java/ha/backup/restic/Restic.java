@@ -157,6 +157,12 @@ public final class Restic implements BackupRepository {
     new RepositoryCheck(this).checkStructure();
   }
 
+  @Override
+  public void readPart(int part, int parts, Optional<Long> bytesPerSecond)
+      throws IOException, InterruptedException {
+    new RepositoryCheck(this).readPart(part, parts, bytesPerSecond);
+  }
+
   /** Needs no write access and no lock. */
   @Override
   public RepositoryContents contents(Duration timeout) throws IOException, InterruptedException {

@@ -84,6 +84,9 @@ final class MemoryRepository {
     public void checkStructure() {}
 
     @Override
+    public void readPart(int part, int parts, Optional<Long> bytesPerSecond) {}
+
+    @Override
     public RepositoryContents contents(Duration timeout) {
       return MemoryRepository.this.contents();
     }
