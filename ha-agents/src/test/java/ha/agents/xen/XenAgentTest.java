@@ -161,7 +161,7 @@ class XenAgentTest extends AgentContract {
     started();
     xen.heedsShutdown = false;
     assertThat(within(Operation.STOP, Duration.ofSeconds(3)))
-        .isInstanceOfSatisfying(Ok.class, ok -> assertThat(ok.reason()).contains("timeout: 12s"));
+        .isInstanceOfSatisfying(Ok.class, ok -> assertThat(ok.reason()).endsWith("within 2250ms"));
     assertThat(xen.asked).contains("xl shutdown -F 2", "xl destroy 2");
   }
 
