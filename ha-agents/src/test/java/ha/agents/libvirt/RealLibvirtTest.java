@@ -14,6 +14,7 @@ import ha.agents.Watch;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.MonoClock;
+import ha.agents.vm.GuestShutdown;
 import ha.host.libvirt.LibvirtDriver;
 import ha.model.ResourceId;
 import ha.model.definition.MigrationSettings;
@@ -70,6 +71,22 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
         instanceof Ok)) {
       assertThat(alice.run(Operation.FORCE_STOP)).isInstanceOf(Ok.class);
     }
+    assertThat(alice.host.qemuProcesses()).isEmpty();
+  }
+
+  @Test
+  void aRequestedStopLeavesASlowGuestRunningUntilItIsForced() throws Exception {
+    GuestDisk.create(disk.file(), false);
+    boot();
+    cluster.stopRequested = true;
+    AgentCall brief = alice.calls.of(Operation.STOP, Duration.ofSeconds(8));
+    assertThat(alice.agent.perform(CancelingCluster.planned(brief, Map.of())))
+        .isEqualTo(GuestShutdown.PENDING);
+    assertThat(alice.host.virsh("domstate", "web")).isEqualTo("running");
+
+    cluster.requestPowerOff("web");
+    AgentCall again = CancelingCluster.planned(alice.calls.of(Operation.STOP, LONG), Map.of());
+    assertThat(alice.agent.perform(again)).isEqualTo(AgentResult.OK);
     assertThat(alice.host.qemuProcesses()).isEmpty();
   }
 
