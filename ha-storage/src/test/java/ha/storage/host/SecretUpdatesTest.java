@@ -259,7 +259,7 @@ final class SecretUpdatesTest {
       strings = {
         "# net { shared-secret x;\n  net{cram-hmac-alg sha1; shared-secret \"a;b#\\\"\";",
         "net\r\n  {\r\n\tshared-secret  plain ;\r\n",
-        "disk { fencing resource-and-stonith; } startup {"
+        "startup {"
       })
   void editedFileGetsExactlyOneSecret(String edit) throws Exception {
     alice.host.write(FILE, alice.file().replace("net {", edit));
