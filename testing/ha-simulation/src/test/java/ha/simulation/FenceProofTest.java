@@ -122,6 +122,19 @@ final class FenceProofTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"WITNESS_WITHOUT_BMCS", "FENCE_DISK_WITHOUT_BMCS"})
+  void withoutABmcTheTestOfEachServerShowsWhetherItsWatchdogWorks(AddedDevice added) {
+    try (var pair = new ServerPair(added, 1)) {
+      assertThat(testFencing(pair, pair.idle).cause()).isEmpty();
+      pair.active.setWatchdogBroken(true);
+
+      assertThat(testFencing(pair, pair.active).cause()).contains("did not reset");
+      assertThat(checks(pair, pair.idle).isProven(1)).isTrue();
+      assertThat(checks(pair, pair.active).hasFailedWatchdog(1)).isTrue();
+    }
+  }
+
   @Test
   void aPowerOffDoesNotProveTheWatchdog() {
     try (var pair = new ServerPair(AddedDevice.FENCE_DISK, 1)) {
