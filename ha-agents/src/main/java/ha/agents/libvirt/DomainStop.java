@@ -39,7 +39,8 @@ record DomainStop(
   AgentResult gracefully(ClusterView cluster, ResumePermit permit) throws InterruptedException {
     ShutdownEnd end = shutDown(cluster, permit);
     boolean qemuRuns = qemuRuns();
-    if (qemuRuns && end.result().equals(GuestShutdown.PENDING)) {
+    if ((qemuRuns || end.status() instanceof Active)
+        && end.result().equals(GuestShutdown.PENDING)) {
       return end.result();
     }
     return AgentResult.inOrder(

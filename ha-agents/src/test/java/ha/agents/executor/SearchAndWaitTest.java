@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import ha.agents.AgentResult;
 import ha.agents.vm.GuestShutdown;
 import ha.model.ResourceId;
+import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,14 @@ final class SearchAndWaitTest extends ExecutorFixture {
     executor.run(request("stop", "web"));
     await().until(() -> finished().size() == 2);
     assertThat(agent.count("monitor web")).isZero();
+  }
+
+  @Test
+  void onlyTheStopOfAVmGetsItsRule() {
+    PlainOrders vms = new PlainOrders("libvirt", Map.of());
+    assertThat(GuestShutdown.environment(vms.of("1", 1, "stop", "web", Duration.ZERO).action()))
+        .containsEntry(GuestShutdown.RULE, "test");
+    assertThat(GuestShutdown.environment(request("stop", "disk").action())).isEmpty();
   }
 
   @Test
