@@ -109,8 +109,7 @@ class LiveHostTest {
             "dynamic-address",
             "single-network",
             "watchdog-unavailable",
-            "other-manager-active",
-            "started-at-boot");
+            "other-manager-active");
   }
 
   @Test
