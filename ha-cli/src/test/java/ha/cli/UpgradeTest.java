@@ -65,8 +65,10 @@ class UpgradeTest extends CommandTest {
 
   private void configure(String resources) {
     String yaml =
-        "cluster: {name: shop, fencing: false}\n"
-            + "nodes: {alice: {links: [10.0.0.1]}, bob: {links: [10.0.0.2]}}\n";
+        """
+        cluster: {name: shop, fencing: false}
+        nodes: {alice: {links: [10.0.0.1]}, bob: {links: [10.0.0.2]}}
+        """;
     daemon().on(Endpoints.CONFIG, _ -> new Revision(1, Samples.NOW, yaml + resources, "root", ""));
   }
 

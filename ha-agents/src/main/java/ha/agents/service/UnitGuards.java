@@ -23,13 +23,6 @@ public final class UnitGuards {
   /** The package's removal script also deletes the files with this name. */
   private static final String FILE = "zzz-had-guard.conf";
 
-  private static final String TEXT =
-      """
-      # Written by the cluster daemon (had), which manages this unit. Start it with 'hactl start'.
-      # The daemon removes this file when the unit leaves the cluster's configuration.
-      [Unit]
-      ConditionPathExists=%s
-      """;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Path directory;
@@ -92,7 +85,15 @@ public final class UnitGuards {
       permit.write();
     }
     Files.createDirectories(directory.resolve(unit + ".d"));
-    Files.writeString(file(unit), TEXT.formatted(permit.file()));
+    Files.writeString(
+        file(unit),
+        """
+        # Written by the cluster daemon (had), which manages this unit. Start it with 'hactl start'.
+        # The daemon removes this file when the unit leaves the cluster's configuration.
+        [Unit]
+        ConditionPathExists=%s
+        """
+            .formatted(permit.file()));
   }
 
   private Set<String> guarded() throws IOException {

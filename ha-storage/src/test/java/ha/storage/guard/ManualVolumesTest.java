@@ -53,12 +53,15 @@ final class ManualVolumesTest {
             "  # fencing resource-and-stonith; }\n  net { shared-secret \"caf\u00e9 } # x\"; }\n",
             "  disk { on-io-error detach; fencing dont-care; } handlers { split-brain"
                 + " \"/bin/true\"; }\n",
-            "  disk {\r\n"
-                + " fencing resource-only;\r\n"
-                + " }\r\n"
-                + "  handlers {\r\n"
-                + " fence-peer \"/usr/lib/drbd/crm-fence-peer.sh\";\r\n"
-                + " }\r\n")
+            """
+              disk {
+             fencing resource-only;
+             }
+              handlers {
+             fence-peer "/usr/lib/drbd/crm-fence-peer.sh";
+             }
+            """
+                .replace("\n", "\r\n"))
         .map(settings -> "resource \"r0\" {\n" + settings + HOSTS + "}\n");
   }
 

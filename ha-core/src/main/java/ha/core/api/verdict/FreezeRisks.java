@@ -43,7 +43,7 @@ record FreezeRisks(SortedMap<NodeName, SortedMap<ResourceId, String>> byLoss) {
   }
 
   private PredictedLoss addTo(PredictedLoss loss) {
-    SortedMap<ResourceId, String> frozen =
+    TreeMap<ResourceId, String> frozen =
         new TreeMap<>(byLoss.getOrDefault(loss.node(), new TreeMap<>()));
     if (loss.verdict() == FailoverReadiness.Survival.AT_RISK) {
       loss.affected().forEach(frozen::remove);
