@@ -36,7 +36,8 @@ def start_alone(run: Run) -> None:
     lab.together(write_answers)
     # The first query of QEMU can exceed the time for the preflight checks on a busy machine.
     lab.together(lambda node: node.must("virsh domcapabilities", TIMEOUT))
-    lab.alice.must("printf 'cluster: vms\\nlinks: 10.0.0.1, 192.168.9.1\\nadmit: bob\\nfence-test: false\\n' >>answers.yaml")
+    answers = "cluster: vms\\nlinks: 10.0.0.1, 192.168.9.1\\nadmit: bob\\nfence-test: false\\n"
+    lab.alice.must(f"printf '{answers}' >>answers.yaml")
     run.say(lab.alice.must("hactl init --single --answers answers.yaml 2>&1", TIMEOUT))
     set_timing(lab, ", ".join(EMULATION))
 

@@ -75,7 +75,9 @@ export function MayReboot({ node, status, whatIf }) {
     ([, { jobs }]) => jobInterval(jobs),
   );
   const here = allResources(status)
-    .filter((r) => r.instances.some((i) => i.node === node.name && !onlyReplicates(r.agent, i.state)))
+    .filter((r) =>
+      r.instances.some((i) => i.node === node.name && !onlyReplicates(r.agent, i.state)),
+    )
     .map(nameOf);
   const allManaged = allResources(status).every((resource) => resource.managed);
   const witness = status.witnesses.includes(node.name);
