@@ -173,7 +173,11 @@ final class MaintenancePowerOffTest {
         assertThat(pair.world.timeline().now()).isLessThan(Duration.ofMinutes(10));
       }
       pair.send(pair.active, maintenance(Optional.of(pair.idle.name()), true));
-      pair.pass(0.3);
+      while (target.controller().record().overrides().stream()
+          .noneMatch(fact -> fact.override().key().startsWith("maintenance"))) {
+        pair.pacer.advance(Duration.ofMillis(2));
+        assertThat(pair.world.timeline().now()).isLessThan(Duration.ofMinutes(10));
+      }
       assertThat(pair.replica(pair.idle).isPrimary()).isFalse();
       stopDaemon(pair);
       assertThat(pair.replica(pair.idle).isPrimary()).isTrue();

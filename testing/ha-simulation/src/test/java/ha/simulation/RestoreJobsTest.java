@@ -83,7 +83,7 @@ final class RestoreJobsTest {
               new TreeMap<>(),
               Optional.empty(),
               Optional.empty(),
-              Optional.empty());
+              Optional.of(true));
       run(cluster, new RemoveVm(VM, List.of(volume(cluster).id())));
       Job job = strike(cluster, request, position, trouble, victim);
       steps = job.plan().steps().size();
