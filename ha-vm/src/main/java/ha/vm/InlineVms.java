@@ -219,12 +219,7 @@ public final class InlineVms {
               .flatMap(e -> e.name().equals("devices") ? e.children().stream() : Stream.of(e))
               .map(element -> element.xml().replaceAll("\n *", ""));
     } else {
-      // Older definitions have their screen on a local TCP port.
-      settings =
-          definition
-              .lines()
-              .map(line -> line.replaceAll("#.*|\\s", ""))
-              .filter(line -> !line.matches("vnclisten=\"(127\\.0\\.0\\.1|unix:.*)\"|vncunused=0"));
+      settings = definition.lines().map(line -> line.replaceAll("#.*|\\s", ""));
     }
     return settings
         .filter(line -> !line.isEmpty())

@@ -35,16 +35,6 @@ final class VmRendererTest {
     assertThat(SampleVms.spec(YamlEmitter.document(vm.spec().toYaml()))).isEqualTo(vm.spec());
   }
 
-  @Test
-  void aXenScreenIsOnASocketUnlessItsSettingsNeedAPort() throws Exception {
-    String hvm = DISK + "hypervisor: xen\nxen-type: hvm\n";
-    assertThat(VmRenderer.render(SampleVms.create(hvm)))
-        .contains("vnclisten = \"unix:/var/run/xen/vnc-", "vncunused = 0");
-    assertThat(VmRenderer.render(SampleVms.create(hvm + "raw: vncdisplay = 3")))
-        .contains("vnclisten = \"127.0.0.1\"")
-        .doesNotContain("unix:", "vncunused");
-  }
-
   @ParameterizedTest
   @CsvSource({
     "kvm, <clock>, not valid XML: line 1",

@@ -109,6 +109,6 @@ public final class OpenListeners {
 
   /** An empty address means all addresses. */
   private static boolean isRemote(String address) {
-    return !address.matches("unix:.*|::1|(.*[:=])?(127\\.[\\d.]+|localhost|\\[::1])([:,].*)?");
+    return !address.matches("::1|(.*[:=])?(127\\.[\\d.]+|localhost|\\[::1])([:,].*)?");
   }
 }

@@ -27,10 +27,9 @@ final class ScreenRelay {
   private static final String XEN =
       """
       at=$(xl qemu-monitor-command -- "$1" 'info vnc' 2>/dev/null |
-        sed -n -e 's/^ *Server: \\([^ ]*\\) (ipv[46]).*/TCP:\\1,nodelay/p' \\
-          -e 's/^ *Server: :\\([^ ]*\\) (unix).*/UNIX-CONNECT:\\1/p' | head -n 1)
+        sed -n 's/^ *Server: \\([^ ]*\\) (ipv[46]).*/\\1/p' | head -n 1)
       [ -n "$at" ] || { echo "$1 has no screen; only an HVM guest with VNC has one"; exit 1; }
-      exec socat - "$at"
+      exec socat - "TCP:$at,nodelay"
       """;
 
   /**

@@ -2,20 +2,15 @@ package ha.agents.guest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.posix.ProgramFiles;
 import ha.posix.PtyProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 final class ScreenRelayTest {
@@ -33,24 +28,6 @@ final class ScreenRelayTest {
   @Test
   void inputReachesTheRelayUnchanged() throws IOException {
     assertThat(output("printf R; head -c 3", "\3\r\0")).isEqualTo("R\3\r\0");
-  }
-
-  /** The lines are from {@code info vnc} of QEMU 7.2. */
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        ":/var/run/xen/vnc-1 (unix)|UNIX-CONNECT:/var/run/xen/vnc-1",
-        "127.0.0.1:5901 (ipv4)|TCP:127.0.0.1:5901,nodelay"
-      })
-  void aXenScreenIsReachedWhereQemuListens(String server, String address, @TempDir Path tools)
-      throws Exception {
-    ProgramFiles.write(
-        tools.resolve("xl"), "rwxr-xr-x", "#!/bin/sh\necho '  Server: " + server + "'\n");
-    ProgramFiles.write(tools.resolve("socat"), "rwxr-xr-x", "#!/bin/sh\nprintf %s \"$2\"\n");
-    ProcessBuilder relay = new ProcessBuilder(ScreenRelay.xen("web"));
-    relay.environment().put("PATH", tools + ":/usr/bin:/bin");
-    assertThat(relay.start().getInputStream()).hasContent(address);
   }
 
   private static String output(String script) throws IOException {

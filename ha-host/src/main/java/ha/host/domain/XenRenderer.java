@@ -30,9 +30,6 @@ public final class XenRenderer implements VmRenderer {
       Pattern.compile(
           "(?m)(?:^|;)\\h*(name|uuid|type|builder|memory|vcpus|disk|vif|device_model_args_(?:pv|hvm))\\h*=");
 
-  private static final Pattern TCP_SCREEN =
-      Pattern.compile("(?m)(?:^|;)\\h*vnc(listen|display|unused|viewer)\\h*=");
-
   private record XlDomain(Optional<XlDevices> config) {}
 
   private record XlDevices(List<Map<String, Object>> disks, List<Map<String, Object>> nics) {}
@@ -102,8 +99,8 @@ public final class XenRenderer implements VmRenderer {
     String boot =
         isPvh(vm)
             ? "type = \"pvh\"\nkernel = \"" + BOOT_LOADER + "\""
-            : "type = \"hvm\"\nboot = \"%s\"\nserial = \"pty\"\nvnc = 1\n%s"
-                    .formatted(bootLetters(vm), screenAddress(vm))
+            : "type = \"hvm\"\nboot = \"%s\"\nserial = \"pty\"\nvnc = 1\nvnclisten = \"127.0.0.1\""
+                    .formatted(bootLetters(vm))
                 + (vm.platform().hasEmulatedDevices() ? "\nusb = 1\nusbdevice = [\"tablet\"]" : "");
     List<String> disks = new ArrayList<>(devices(vm, DeviceType.DISK));
     disks.addAll(devices(vm, DeviceType.SEED));
@@ -133,16 +130,6 @@ public final class XenRenderer implements VmRenderer {
                 isPvh(vm) ? HVM : "pv",
                 StartSettings.of(spec).stamp())
         + spec.value(VmSpec.RAW).map(raw -> raw.strip() + "\n").orElse("");
-  }
-
-  /**
-   * Only root can open the socket. libxl passes an address with a colon to QEMU unchanged, and QEMU
-   * refuses a search for a free port then. Settings in {@code raw} expect a TCP port.
-   */
-  private static String screenAddress(VmRecord vm) {
-    return TCP_SCREEN.matcher(vm.spec().value(VmSpec.RAW).orElse("")).find()
-        ? "vnclisten = \"127.0.0.1\""
-        : "vnclisten = \"unix:/var/run/xen/vnc-%s\"\nvncunused = 0".formatted(vm.uuid());
   }
 
   private static String bootLetters(VmRecord vm) {
