@@ -56,7 +56,7 @@ public final class LocalWatchdogHost implements WatchdogHost {
     }
   }
 
-  /** Sets the watchdog that {@link #reset} stands in for. */
+  /** Sets the watchdog device. {@link #reset} does nothing if it is a pipe. */
   public void use(Path watchdog) {
     device = Optional.of(watchdog);
   }
