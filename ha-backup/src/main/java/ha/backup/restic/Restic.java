@@ -477,6 +477,7 @@ public final class Restic implements BackupRepository {
           throw e;
         }
       }
+      // A prune deletes many snapshots in a row, which would use up the attempts.
       Thread.sleep(RELISTING_DELAY);
     }
   }
