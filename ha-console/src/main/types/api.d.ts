@@ -252,6 +252,7 @@ type PlanSummary = {
   downtime: { resource: string; estimate: string }[];
   risks: string[];
   warnings?: string[];
+  leftOff?: { vm: string; reason: string; displaced: boolean }[];
 };
 
 type ProgressLine = {

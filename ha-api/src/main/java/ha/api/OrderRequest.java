@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * Carries an order.
  *
- * @param acceptedDowntime if present, a standby or move is refused if it would interrupt a VM that
- *     is not in this list
+ * @param acceptedDowntime if present, a standby, move or restart is refused if it would interrupt a
+ *     VM that is not in this list, and so is any other request that would leave such a VM off
  */
 public record OrderRequest(
     Order order,

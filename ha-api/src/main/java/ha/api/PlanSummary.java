@@ -18,13 +18,16 @@ import java.util.stream.Stream;
  * @param failures resources that are predicted not to run, each with the reason; empty: none
  * @param warnings node failures that the services would no longer survive; they need no
  *     confirmation
+ * @param leftOff the running VMs that stay off afterward, except those that a stop names; each is
+ *     also a risk
  */
 public record PlanSummary(
     List<Step> steps,
     List<Downtime> downtime,
     List<String> risks,
     List<String> failures,
-    List<String> warnings) {
+    List<String> warnings,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmLeftOff> leftOff) {
   public static final PlanSummary EMPTY = new PlanSummary(List.of(), List.of(), List.of());
 
   public PlanSummary {
@@ -33,6 +36,7 @@ public record PlanSummary(
     risks = List.copyOf(risks);
     failures = List.copyOf(failures);
     warnings = List.copyOf(warnings);
+    leftOff = List.copyOf(leftOff);
   }
 
   /** A summary without warnings. */
@@ -41,8 +45,18 @@ public record PlanSummary(
     this(steps, downtime, risks, failures, List.of());
   }
 
+  /** A summary that leaves no VM off. */
+  public PlanSummary(
+      List<Step> steps,
+      List<Downtime> downtime,
+      List<String> risks,
+      List<String> failures,
+      List<String> warnings) {
+    this(steps, downtime, risks, failures, warnings, List.of());
+  }
+
   public PlanSummary withWarnings(List<String> texts) {
-    return new PlanSummary(steps, downtime, risks, failures, texts);
+    return new PlanSummary(steps, downtime, risks, failures, texts, leftOff);
   }
 
   /** A summary that predicts no failure. */
@@ -53,13 +67,23 @@ public record PlanSummary(
   /** A copy with additional predicted failures. */
   public PlanSummary withFailures(List<String> more) {
     return new PlanSummary(
-        steps, downtime, risks, Stream.concat(failures.stream(), more.stream()).toList(), warnings);
+        steps,
+        downtime,
+        risks,
+        Stream.concat(failures.stream(), more.stream()).toList(),
+        warnings,
+        leftOff);
   }
 
   /** A copy with additional risks at the start of the list. */
   public PlanSummary with(List<String> more) {
     return new PlanSummary(
-        steps, downtime, Stream.concat(more.stream(), risks.stream()).toList(), failures, warnings);
+        steps,
+        downtime,
+        Stream.concat(more.stream(), risks.stream()).toList(),
+        failures,
+        warnings,
+        leftOff);
   }
 
   /** A copy without the risks that these findings already report. */
@@ -70,7 +94,24 @@ public record PlanSummary(
         downtime,
         risks.stream().filter(risk -> !messages.contains(risk)).toList(),
         failures,
-        warnings);
+        warnings,
+        leftOff);
+  }
+
+  /** The VMs that would be stopped for one with a higher priority. */
+  public List<ResourceId> displaced() {
+    return leftOff.stream().filter(VmLeftOff::displaced).map(VmLeftOff::vm).toList();
+  }
+
+  /**
+   * A running VM that a change shuts down.
+   *
+   * @param displaced true if it makes room for a VM with a higher priority
+   */
+  public record VmLeftOff(ResourceId vm, String reason, boolean displaced) {
+    public String text() {
+      return vm + " shuts down and stays off" + (reason.isEmpty() ? "" : ": " + reason);
+    }
   }
 
   /**

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands that change something. */
 class RequestCommandsTest extends CommandTest {
@@ -65,6 +66,21 @@ class RequestCommandsTest extends CommandTest {
         .last()
         .isEqualTo(
             new Order.MigrateOrder(WEB, Optional.of(Samples.ALICE), Optional.empty(), "quiet"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"migrate web", "start web", "maintenance off", "standby alice"})
+  void aScriptNeedsYesToLeaveAVmOff(String command) {
+    var off = new PlanSummary.VmLeftOff(new ResourceId("db"), "it needs web", false);
+    orderWouldCause(
+        new PlanSummary(
+            List.of(), List.of(), List.of(off.text()), List.of(), List.of(), List.of(off)));
+
+    Run run = run().hactl((command + " -o json").split(" ", -1));
+
+    assertThat(run.out() + run.err())
+        .contains("db would shut down and stay off", "confirmation-required");
+    assertThat(daemon().received(OrderRequest.class)).as("only the preview").hasSize(1);
   }
 
   @Test

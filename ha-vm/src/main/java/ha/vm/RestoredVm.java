@@ -39,19 +39,10 @@ public record RestoredVm(ResourceId name, VmRecord saved, List<VmRecord> others)
 
   /** A VM to which cloud-init gives the same static address, on the same bridge. */
   public Optional<VmRecord> withSameAddress(VmSpec spec) {
-    Optional<List<String>> own = staticAddress(spec);
+    Optional<StaticAddress> own = StaticAddress.of(spec);
     return others.stream()
-        .filter(other -> own.isPresent() && staticAddress(other.spec()).equals(own))
+        .filter(other -> own.isPresent() && StaticAddress.of(other.spec()).equals(own))
         .findFirst();
-  }
-
-  private static Optional<List<String>> staticAddress(VmSpec spec) {
-    return spec.value("cloud-init.address")
-        .flatMap(address ->
-            spec.networks().stream()
-                .findFirst()
-                .map(
-                    network -> List.of(spec.hostBridge(network), address.replaceFirst("/.*", ""))));
   }
 
   /**

@@ -49,7 +49,8 @@ function Form({ command, status, onAccepted }) {
       ? null
       : post("orders/preview", { order: { ...command.order, reason: "preview" } }),
   );
-  const meant = !command.typed || (typed === command.typed && reason.trim() !== "");
+  const name = command.typed ?? confirmingName(command, preview.answer);
+  const meant = !name || (typed === name && reason.trim() !== "");
   const ready = preview.answer !== undefined && meant && sent !== true && !silentSince.value;
 
   const onSubmit = async (/** @type {Event} */ event) => {
@@ -73,19 +74,15 @@ function Form({ command, status, onAccepted }) {
   return el(
     "form",
     { onSubmit },
-    el("p", { class: command.typed ? "grave" : "faint" }, command.meaning),
+    el("p", { class: name ? "grave" : "faint" }, command.meaning),
     el(
       "div.preview",
       { "aria-live": "polite", tabIndex: 0, role: "group", "aria-label": "Effect" },
       answered(preview, effect),
     ),
-    field(
-      command.typed ? "Reason, for the history" : "Reason, for the history (optional)",
-      reason,
-      setReason,
-    ),
+    field(name ? "Reason, for the history" : "Reason, for the history (optional)", reason, setReason),
     command.expires && el("div.field", "Expires after", choice("Expires after", ENDS, end, setEnd)),
-    command.typed && field(["Type ", el("strong", command.typed), " to confirm"], typed, setTyped),
+    name && field(["Type ", el("strong", name), " to confirm"], typed, setTyped),
     el(
       "div.field",
       "Equivalent command",
@@ -103,11 +100,20 @@ function Form({ command, status, onAccepted }) {
       closeButton("Cancel"),
       el(
         "button.primary",
-        { class: command.typed && "grave", disabled: !ready, onClick },
+        { class: name && "grave", disabled: !ready, onClick },
         command.title,
       ),
     ),
   );
+}
+
+/**
+ * The name to type if the command leaves a VM off that it does not name.
+ * @param {Command} command @param {PlanSummary | null | undefined} plan
+ */
+function confirmingName({ order }, plan) {
+  const vm = plan?.leftOff?.[0]?.vm;
+  return vm && (order.node ?? order.resource ?? vm);
 }
 
 /** An order without an answer may have been taken. @param {Refusal} refusal */

@@ -30,6 +30,7 @@ import ha.core.api.request.LeaderlessRequests;
 import ha.core.api.request.MoveTarget;
 import ha.core.api.request.OperatorRequestHandler;
 import ha.core.api.request.PromisedMigrations;
+import ha.core.api.request.VmRequestGuard;
 import ha.core.api.status.FenceView;
 import ha.core.api.status.LastEndHandler;
 import ha.core.api.verdict.ClusterVerdict;
@@ -232,8 +233,12 @@ record CoreRequest<Q extends Record>(
     Definitions definitions = view.definitions().orElseThrow(() -> noConfiguration(Kind.REFUSED));
     CallResult.ToCommit accepted =
         new OperatorRequestHandler(view, definitions, author()).handle(order);
-    return PromisedMigrations.addTo(
-        MoveTarget.addTo(accepted, view, decider), request, view, decider);
+    VmRequestGuard guard = new VmRequestGuard(view, definitions, decider);
+    guard.check(order, accepted.entries());
+    return guard.announce(
+        request,
+        PromisedMigrations.addTo(
+            MoveTarget.addTo(accepted, view, decider), request, view, decider));
   }
 
   CallResult preview(Order order) throws Refusal {
@@ -241,6 +246,7 @@ record CoreRequest<Q extends Record>(
     Definitions definitions = view.requireLeader();
     List<LedgerEntry> entries =
         new OperatorRequestHandler(view, definitions, author()).handle(order).entries();
+    new VmRequestGuard(view, definitions, decider).check(order, entries);
     Plan plan = PlanSummaries.planAfter(entries, definitions, view, decider);
     PlanSummary summary = PlanSummaries.of(plan, view, Optional.of(order));
     SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(plan, view);

@@ -21,6 +21,7 @@ import ha.model.json.Json;
 import ha.model.message.Fix;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,13 @@ import java.util.concurrent.TimeUnit;
  * it. This class lends it a role for the few requests that it may make.
  */
 record VmTokenRequests(ListenerBackend backend, HttpCaller caller, List<ResourceId> vms) {
+  private static final Map<RequestError, String> OWN_MESSAGES =
+      Map.of(
+          RequestError.OTHER_VM_INTERRUPTED, "the request would also shut down another VM",
+          RequestError.VM_NOT_MANAGED, "the VM, or a VM that depends on it, is in maintenance mode",
+          RequestError.VM_WOULD_NOT_START, "the VM would not start again",
+          RequestError.VM_ADDRESS_IN_USE, "another VM runs with the same IP address");
+
   CompletableFuture<ApiReply> answer(String method, String path, String query, byte[] body) {
     ApiCall call =
         as(AccessRole.OPERATOR).call(method, path, query, new String(body, StandardCharsets.UTF_8));
@@ -46,7 +54,9 @@ record VmTokenRequests(ListenerBackend backend, HttpCaller caller, List<Resource
               .filter(one -> one.isTo(Endpoints.ORDER))
               .map(_ -> RequestLimits.readFromClient(body, OrderRequest.class).order());
       if (order.flatMap(VmTokenRequests::poweredVm).filter(this::allows).isPresent()) {
-        return ask(call.withBody(Json.text(new OrderRequest(order.orElseThrow()))));
+        // The token has no preview, so it accepts no other VM's interruption.
+        var request = new OrderRequest(order.orElseThrow(), Optional.of(List.of()));
+        return ask(call.withBody(Json.text(request))).thenApply(VmTokenRequests::withoutOtherVms);
       }
     } catch (IllegalArgumentException e) {
       return CompletableFuture.completedFuture(ApiReply.malformed(e));
@@ -54,6 +64,23 @@ record VmTokenRequests(ListenerBackend backend, HttpCaller caller, List<Resource
     ApiReply refusal = ApiReply.failed(refusal());
     backend.audit().recordFailure(caller.call(Endpoints.STATUS), method + " " + path, refusal);
     return CompletableFuture.completedFuture(refusal);
+  }
+
+  /** These refusals can name VMs that the token must not see. */
+  static ApiReply withoutOtherVms(ApiReply reply) {
+    if (reply.succeeded()) {
+      return reply;
+    }
+    ApiError error = reply.read(ApiError.class);
+    return OWN_MESSAGES.entrySet().stream()
+        .filter(message -> error.is(message.getKey()))
+        .findFirst()
+        .map(message ->
+            ApiReply.failed(
+                message.getKey(),
+                message.getValue() + "; nothing was changed",
+                Fix.advice("ask an administrator")))
+        .orElse(reply);
   }
 
   /** Another kind of resource may have taken the name since. */

@@ -2,17 +2,21 @@ package ha.daemon.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ApiError;
 import ha.api.ClusterProtection;
 import ha.api.ClusterStatus;
+import ha.api.RequestError;
 import ha.api.VerdictAnswer;
 import ha.api.VerdictCode;
 import ha.api.VerdictQuestion;
 import ha.api.VerdictReason;
 import ha.api.VerdictResult;
 import ha.api.VmVerdict;
+import ha.core.call.ApiReply;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
+import ha.model.message.Fix;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +30,20 @@ class VmTokenRequestsTest {
         new VerdictAnswer(
             VerdictQuestion.FAILOVER, VerdictResult.NO, Optional.empty(), List.of(reasons));
     return new VmVerdict(new ResourceId(vm), Optional.of(ALICE), List.of(answer));
+  }
+
+  @Test
+  void aRefusalNamesNoOtherVm() {
+    ApiError error =
+        VmTokenRequests.withoutOtherVms(
+                ApiReply.failed(
+                    RequestError.OTHER_VM_INTERRUPTED,
+                    "payroll would stop",
+                    Fix.hactl("stop", "payroll")))
+            .read(ApiError.class);
+
+    assertThat(error.is(RequestError.OTHER_VM_INTERRUPTED)).isTrue();
+    assertThat(error.toString()).contains("another VM").doesNotContain("payroll");
   }
 
   @Test

@@ -104,18 +104,23 @@ record VmDetailsBuilder(
 
   /** A viewer gets this answer, and the key {@code raw} can contain secrets. */
   private static List<SettingDetails> settings(VmSpec spec) {
-    return Stream.of(VmKeyGroup.SETTINGS, VmKeyGroup.SNAPSHOTS, VmKeyGroup.NOTES)
-        .flatMap(group -> group.keys().byName().values().stream())
-        .filter(key -> !key.name().equals(VmSpec.RAW))
-        .map(key ->
-            new SettingDetails(
-                key.name(),
-                Optional.ofNullable(spec.values().get(key.name()))
-                    .map(text -> text.replace('\n', ' ')),
-                key.standard(),
-                choices(key),
-                key.meaning()))
-        .toList();
+    Stream<String> general =
+        Stream.of(VmKeyGroup.SETTINGS, VmKeyGroup.SNAPSHOTS, VmKeyGroup.NOTES)
+            .flatMap(group -> group.keys().byName().keySet().stream())
+            .filter(name -> !name.equals(VmSpec.RAW));
+    Stream<String> network =
+        Stream.of("cloud-init.address", "cloud-init.gateway").filter(_ -> spec.cloudInit());
+    return Stream.concat(general, network).map(path -> setting(spec, path)).toList();
+  }
+
+  private static SettingDetails setting(VmSpec spec, String path) {
+    Key key = VmKeyGroup.key(path).orElseThrow();
+    return new SettingDetails(
+        path,
+        Optional.ofNullable(spec.values().get(path)).map(text -> text.replace('\n', ' ')),
+        key.standard(),
+        choices(key),
+        key.meaning());
   }
 
   private static List<String> choices(Key key) {

@@ -195,8 +195,14 @@ final class ApplyRunner {
       context.print(show(context.page(), file, dry));
     }
     if (alwaysAsk || needsConsent(dry)) {
-      boolean interrupts = !dry.plan().downtime().isEmpty();
-      runner.confirm(interrupts ? List.of("This interrupts services.") : List.of(), "Apply?");
+      runner.confirm(
+          dry.plan(),
+          page -> {
+            if (!dry.plan().downtime().isEmpty()) {
+              page.add(Line.WARNING, "This interrupts services.");
+            }
+          },
+          "Apply?");
     }
     return commit.getAsInt();
   }

@@ -26,6 +26,7 @@ import ha.model.plan.Problem.Severity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Runs a request: shows its consequences, asks, sends it, waits, and reports the result. */
@@ -61,13 +62,14 @@ public final class RequestRunner {
 
   /** Sends a request that is usually harmless. Asks only if the preview finds risks. */
   public int run(Order order, Verdict.Test test) {
-    if (!options.yes()) {
-      PlanSummary plan = preview(order);
-      if (!plan.risks().isEmpty()) {
-        consent().ask(page -> PlanView.onto(page, plan), "Continue?");
-      }
+    if (options.yes()) {
+      return carryOut(order, test);
     }
-    return carryOut(order, test);
+    PlanSummary plan = preview(order);
+    if (!plan.risks().isEmpty()) {
+      confirm(plan, page -> PlanView.onto(page, plan), "Continue?");
+    }
+    return send(OrderRequest.previewed(order, plan), ExpectedMigrations.NONE, test);
   }
 
   /**
@@ -80,7 +82,7 @@ public final class RequestRunner {
       List<ResourceId> interrupted =
           plan.downtime().stream().map(PlanSummary.Downtime::resource).toList();
       if (!plan.risks().isEmpty() || (!interrupted.isEmpty() && canAsk())) {
-        consent().ask(page -> PlanView.onto(page, plan), question);
+        confirm(plan, page -> PlanView.onto(page, plan), question);
       } else if (!interrupted.isEmpty() && !context.json()) {
         context.print(
             context.page().add(Line.WARNING, "This interrupts " + Phrases.list(interrupted) + "."));
@@ -101,7 +103,7 @@ public final class RequestRunner {
   /** Sends a request that interrupts services or could lose data. Always needs confirmation. */
   public int runDisruptive(Order order, String question, Verdict.Test test) {
     PlanSummary plan = preview(order);
-    consent().ask(page -> PlanView.onto(page, plan), question);
+    confirm(plan, page -> PlanView.onto(page, plan), question);
     if (options.yes() && !context.json()) {
       Page page = context.page();
       plan.warnings().forEach(warning -> page.add(Line.WARNING, warning));
@@ -121,6 +123,20 @@ public final class RequestRunner {
   /** As {@link Consent#ask(List, String)}. */
   public void confirm(List<String> consequences, String question) {
     consent().ask(consequences, question);
+  }
+
+  /** The error for a script names the VMs that would stay off, because JSON has no preview. */
+  public void confirm(PlanSummary plan, Consumer<Page> consequences, String question) {
+    try {
+      consent().ask(consequences, question);
+    } catch (CommandFailure e) {
+      if (plan.leftOff().isEmpty() || canAsk()) {
+        throw e;
+      }
+      String vms = Phrases.list(plan.leftOff().stream().map(PlanSummary.VmLeftOff::vm).toList());
+      throw new CommandFailure(
+          e.error().withMessage(vms + " would shut down and stay off; " + e.error().message()));
+    }
   }
 
   public boolean canAsk() {

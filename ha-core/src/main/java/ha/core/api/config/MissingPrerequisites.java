@@ -7,6 +7,7 @@ import ha.api.NodeNeeds.Need;
 import ha.api.PlanSummary;
 import ha.api.PlanSummary.Downtime;
 import ha.api.PlanSummary.Step;
+import ha.api.PlanSummary.VmLeftOff;
 import ha.core.api.view.ApiView;
 import ha.core.controller.plan.Decider;
 import ha.core.controller.state.NodeReport;
@@ -37,6 +38,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes the prerequisites that nodes reported as missing. A prerequisite that is missing on
@@ -124,7 +126,15 @@ public final class MissingPrerequisites {
     }
     PlanSummary second =
         planner.apply((defined, snapshot, at) -> decider.decide(defined, informed(snapshot), at));
-    return new PlanSummary(second.steps(), second.downtime(), first.risks(), second.failures());
+    Stream<String> risks =
+        Stream.concat(first.risks().stream(), second.leftOff().stream().map(VmLeftOff::text));
+    return new PlanSummary(
+        second.steps(),
+        second.downtime(),
+        risks.distinct().toList(),
+        second.failures(),
+        List.of(),
+        second.leftOff());
   }
 
   private boolean isRecorded(NodeName node, ApiView s) {
@@ -194,7 +204,8 @@ public final class MissingPrerequisites {
                 d -> failing.contains(d.resource()) ? new Downtime(d.resource(), Duration.ZERO) : d)
             .sorted(Comparator.comparing(Downtime::estimate).reversed())
             .toList();
-    return new PlanSummary(steps, downtime, plan.risks(), List.copyOf(failures))
+    return new PlanSummary(
+            steps, downtime, plan.risks(), List.copyOf(failures), List.of(), plan.leftOff())
         .with(risks(already));
   }
 

@@ -5,6 +5,7 @@ import ha.api.Order;
 import ha.api.PlanSummary;
 import ha.api.PlanSummary.Downtime;
 import ha.api.PlanSummary.Step;
+import ha.api.PlanSummary.VmLeftOff;
 import ha.core.controller.plan.Decider;
 import ha.core.controller.plan.PlanInputs;
 import ha.core.controller.state.LeaderView;
@@ -104,11 +105,39 @@ public final class PlanSummaries {
       }
     }
     downtime.sort(Comparator.comparing(Downtime::estimate).reversed());
+    List<Decision> stopped = StoppedVms.by(plan, situation, request);
+    List<VmLeftOff> leftOff = stopped.stream().map(StoppedVms::described).toList();
     List<String> risks = risks(plan);
     risks.removeAll(risks(situation.plan())); // This change does not cause existing risks.
-    List<String> failures = failures(plan);
-    failures.removeAll(new TreeSet<>(failures(situation.plan())));
-    return new PlanSummary(steps, downtime, risks, failures);
+    risks.addAll(0, leftOff.stream().map(VmLeftOff::text).toList());
+    return new PlanSummary(
+        steps, downtime, risks, newFailures(plan, stopped, situation), List.of(), leftOff);
+  }
+
+  private static List<String> newFailures(Plan plan, List<Decision> stopped, ApiView situation) {
+    Set<ResourceId> vms = StoppedVms.names(situation);
+    List<Problem> before = failures(situation.plan(), vms);
+    Set<String> known = before.stream().map(Problem::text).collect(Collectors.toSet());
+    // The text for a VM changes with the free memory.
+    Set<ResourceId> listed =
+        before.stream()
+            .filter(problem -> problem.severity() != Problem.Severity.ERROR)
+            .map(problem -> problem.resource().orElseThrow())
+            .filter(vms::contains)
+            .collect(Collectors.toCollection(TreeSet::new));
+    List<String> failures = new ArrayList<>();
+    for (Decision vm : stopped) {
+      if (!StoppedVms.isRequested(vm)) {
+        failures.add(StoppedVms.described(vm).text());
+        listed.add(vm.resource());
+      }
+    }
+    failures(plan, vms).stream()
+        .filter(problem -> !listed.contains(problem.resource().orElseThrow()))
+        .map(Problem::text)
+        .filter(text -> !known.contains(text))
+        .forEach(failures::add);
+    return failures;
   }
 
   /** The first plan of a restart has only its stops. */
@@ -167,12 +196,15 @@ public final class PlanSummaries {
         .collect(Collectors.toSet());
   }
 
-  /** Problems that keep a resource from running. Waiting for another resource is not one. */
-  private static List<String> failures(Plan plan) {
+  /**
+   * Problems that keep a resource from running. Waiting for another resource is one only for a VM,
+   * because every VM depends on its disk.
+   */
+  private static List<Problem> failures(Plan plan, Set<ResourceId> vms) {
     Set<ResourceId> homeless =
         plan.decisions().stream()
             .filter(d -> d.kind() == Decision.Kind.STOP || d.kind() == Decision.Kind.REMAIN_STOPPED)
-            .filter(d -> !dependsOnOthers(d))
+            .filter(d -> vms.contains(d.resource()) || !dependsOnOthers(d))
             .map(Decision::resource)
             .collect(Collectors.toSet());
     return plan.problems().stream()
@@ -180,8 +212,7 @@ public final class PlanSummaries {
         .filter(p ->
             p.severity() == Problem.Severity.ERROR
                 || (p.node().isEmpty() && homeless.contains(p.resource().orElseThrow())))
-        .map(Problem::text)
-        .collect(Collectors.toCollection(ArrayList::new));
+        .toList();
   }
 
   private static boolean dependsOnOthers(Decision decision) {

@@ -1,0 +1,191 @@
+package ha.core.api.request;
+
+import ha.api.Order;
+import ha.api.OrderAccepted;
+import ha.api.OrderRequest;
+import ha.api.PlanSummary;
+import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.core.api.view.ApiView;
+import ha.core.api.view.PlanSummaries;
+import ha.core.api.view.PreviewedPlan;
+import ha.core.api.view.StaticAddresses;
+import ha.core.api.view.StoppedVms;
+import ha.core.api.view.VmRestart;
+import ha.core.call.CallResult.ToCommit;
+import ha.core.controller.plan.Decider;
+import ha.core.controller.state.DaemonAbsence;
+import ha.core.controller.state.IndexedDefinitions;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.message.Fix;
+import ha.model.plan.Decision;
+import ha.model.yaml.check.ResourceDependencies;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Refuses a request that a VM could not follow now, or that would leave it off unannounced. */
+public record VmRequestGuard(ApiView view, Definitions definitions, Decider decider) {
+  private static final String UNCHANGED = "; nothing was changed";
+
+  /** Checks the log entries of a request. No confirmation overrules these refusals. */
+  public void check(Order order, List<LedgerEntry> entries) throws Refusal {
+    if (entries.isEmpty() || definitions.vmResources().findAny().isEmpty()) {
+      return;
+    }
+    switch (order) {
+      case Order.MigrateOrder move -> {
+        PreviewedPlan moved = after(entries);
+        requireManaged(move.resource(), moved);
+        new MigrationTarget(definitions, moved).require(move);
+      }
+      case Order.RestartOrder restart -> requireRestartable(restart.resource());
+      case Order.TargetRoleOrder start when start.role() == Role.STARTED -> {
+        PreviewedPlan started = after(entries);
+        for (ResourceId vm : vmsIn(start.resource())) {
+          if (!isRunning(vm, started)) {
+            refuseUnmanaged(vm, started);
+          }
+        }
+        ClusterRecord next = view.record();
+        for (LedgerEntry entry : entries) {
+          next = next.apply(next.position(), entry);
+        }
+        StaticAddresses.of(definitions, next, view.at()).requireNoNewConflict(view);
+      }
+      case Order.TargetRoleOrder stop -> requireManaged(stop.resource(), after(entries));
+      case Order _ -> {}
+    }
+  }
+
+  /** Refuses unless the running VMs that need the resource could stop now. */
+  public void requireManaged(ResourceId resource) throws Refusal {
+    requireManaged(resource, after(List.of()));
+  }
+
+  private void requireManaged(ResourceId resource, PreviewedPlan planned) throws Refusal {
+    List<ResourceId> named = vmsIn(resource);
+    ResourceDependencies dependencies = new ResourceDependencies(definitions);
+    for (ResourceId vm : StoppedVms.names(view)) {
+      if (isRunning(vm, planned)
+          && isUnmanaged(vm, planned)
+          && (named.contains(vm) || dependencies.dependsOn(vm, resource))) {
+        refuseUnmanaged(vm, planned);
+      }
+    }
+  }
+
+  private void requireRestartable(ResourceId resource) throws Refusal {
+    PreviewedPlan now = after(List.of());
+    for (ResourceId vm : vmsIn(resource)) {
+      refuseUnmanaged(vm, now);
+    }
+    requireManaged(resource, now);
+    List<Decision> off = VmRestart.leftOff(resource, now.inputs(), decider);
+    if (!off.isEmpty()) {
+      throw VmRestart.refusal(off.getFirst());
+    }
+  }
+
+  /** The request would otherwise take effect at the end of the maintenance, maybe hours later. */
+  private static void refuseUnmanaged(ResourceId vm, PreviewedPlan planned) throws Refusal {
+    if (isUnmanaged(vm, planned)) {
+      throw new Refusal(
+          RequestError.VM_NOT_MANAGED,
+          "the cluster does not start, stop or move %s in maintenance mode%s"
+              .formatted(vm, UNCHANGED),
+          PreviewedPlan.fixes(planned.explanation(vm).causes()).toArray(Fix[]::new));
+    }
+  }
+
+  private static boolean isUnmanaged(ResourceId vm, PreviewedPlan planned) {
+    return planned
+        .decision(vm)
+        .filter(one -> StoppedVms.has(one, "maintenance") || StoppedVms.has(one, "unmanaged"))
+        .isPresent();
+  }
+
+  /** The plan omits a VM on a node whose daemon is stopped. */
+  private boolean isRunning(ResourceId vm, PreviewedPlan planned) {
+    return planned.decision(vm).filter(one -> !one.activeOn().isEmpty()).isPresent()
+        || view.record().nodes().values().stream()
+            .anyMatch(node -> DaemonAbsence.is(node) && node.keeps().contains(vm));
+  }
+
+  /**
+   * Adds the other VMs that a request leaves off to its reply.
+   *
+   * @throws Refusal if the request lists the interruptions that it accepts, and lacks one of them
+   */
+  public ToCommit announce(OrderRequest asked, ToCommit request) throws Refusal {
+    Order order = asked.order();
+    Set<ResourceId> vms = StoppedVms.names(view);
+    if (request.entries().isEmpty() || vms.isEmpty() || !mayBeRefused(order)) {
+      return request;
+    }
+    PlanSummary summary =
+        PlanSummaries.of(after(request.entries()).plan(), view, Optional.of(order));
+    List<ResourceId> off = summary.leftOff().stream().map(PlanSummary.VmLeftOff::vm).toList();
+    Set<ResourceId> unexpected = new TreeSet<>(off);
+    if (order instanceof Order.RestartOrder restart) {
+      summary.downtime().forEach(down -> unexpected.add(down.resource()));
+      unexpected.retainAll(vms);
+      ResourceDependencies dependencies = new ResourceDependencies(definitions);
+      unexpected.removeIf(vm -> !dependencies.dependsOn(vm, restart.resource()));
+      vmsIn(restart.resource()).forEach(unexpected::remove);
+    }
+    asked
+        .acceptedDowntime()
+        .ifPresentOrElse(all -> all.forEach(unexpected::remove), unexpected::clear);
+    if (!unexpected.isEmpty()) {
+      throw new Refusal(
+          RequestError.OTHER_VM_INTERRUPTED,
+          "the request would also shut down " + Phrases.list(unexpected) + UNCHANGED,
+          Fix.advice("repeat the request to see a new preview, or add --yes to accept that"));
+    }
+    return off.isEmpty()
+        ? request
+        : withNote(request, "; this leaves " + Phrases.list(off) + " off");
+  }
+
+  private static ToCommit withNote(ToCommit request, String note) {
+    return new ToCommit(
+        request.entries(),
+        request.definitions(),
+        request
+            .answer()
+            .<Record>andThen(reply ->
+                reply instanceof OrderAccepted accepted
+                    ? new OrderAccepted(accepted.cursor(), accepted.text() + note)
+                    : reply),
+        request.checkedVms());
+  }
+
+  /** A change since the preview must not delay a fence or a shutdown. */
+  private static boolean mayBeRefused(Order order) {
+    return !(order instanceof Order.FenceOrder
+        || order instanceof Order.FenceTestOrder
+        || order instanceof Order.FenceConfirmOrder
+        || order instanceof Order.LeadAloneOrder
+        || order instanceof Order.ShutdownOrder);
+  }
+
+  private List<ResourceId> vmsIn(ResourceId resource) {
+    return new IndexedDefinitions(definitions)
+        .primitivesOf(resource).stream()
+            .map(ResourceDefinition::id)
+            .filter(StoppedVms.names(view)::contains)
+            .toList();
+  }
+
+  private PreviewedPlan after(List<LedgerEntry> entries) {
+    return PreviewedPlan.after(entries, definitions, view, decider);
+  }
+}
