@@ -34,18 +34,28 @@ public sealed interface JoinMessage {
    * @param account the account name on the host's BMC
    * @param withoutBmc present if the applicant is fenced in another way
    * @param vms present if the applicant is to be prepared for VMs
+   * @param further present if the applicant is a new server after the second one
    */
   record Known(
       String cluster,
       HostFacts facts,
       String account,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> withoutBmc,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> vms)
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> vms,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FurtherServer> further)
       implements JoinMessage {
     public Known(String cluster, HostFacts facts, String account) {
-      this(cluster, facts, account, Optional.empty(), Optional.empty());
+      this(cluster, facts, account, Optional.empty(), Optional.empty(), Optional.empty());
     }
   }
+
+  /**
+   * The place of a server after the second one.
+   *
+   * @param number 3 for the third server
+   * @param links how many links each node has
+   */
+  record FurtherServer(int number, int links) {}
 
   /** Either side: aborts the join, with a reason. */
   record Refused(String why, String remedy) implements JoinMessage {}

@@ -25,6 +25,7 @@ import ha.setup.preflight.SetupCode;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 
 /** Joins a cluster with a join code, and executes the requests of the listening server. */
 public final class JoiningServer {
@@ -57,7 +58,11 @@ public final class JoiningServer {
       String host = client.host().facts().name();
       dialogue.well(host + " created this code for the cluster " + client.host().cluster());
       if (client.host().vms().isPresent()) {
-        machine.prepareForVms(questions, 2, false);
+        Optional<JoinMessage.FurtherServer> further = client.host().further();
+        machine.prepareForVms(
+            questions,
+            further.map(JoinMessage.FurtherServer::number).orElse(2),
+            further.filter(place -> place.links() == 1).isPresent());
       } else {
         machine.survey().adviceToLoadSoftdog().ifPresent(dialogue::concern);
         machine.vmReadiness().forEach(dialogue::say);

@@ -10,6 +10,7 @@ import ha.fencing.redfish.https.PinnedHttps;
 import ha.fencing.redfish.https.RedfishFailure;
 import ha.membership.links.KeyFile;
 import ha.membership.links.KnownKeys;
+import ha.membership.links.Links;
 import ha.membership.links.LinksException;
 import ha.membership.links.NodeKey;
 import ha.membership.links.PrivateNodeKey;
@@ -230,9 +231,14 @@ public record LocalHost(Path config) implements NewNode {
   }
 
   @Override
-  public void prepareForVms(SetupQuestions questions, int number, boolean isNode)
+  public void prepareForVms(SetupQuestions questions, int number, boolean keepsLinks)
       throws SetupFailure {
-    new VmHostQuestions(questions, HostPreparation.here(), number).run(isNode);
+    new VmHostQuestions(questions, HostPreparation.here(), number).run(keepsLinks);
+  }
+
+  @Override
+  public boolean storesVms() {
+    return HostPreparation.here().clusterVolumeGroup().isPresent();
   }
 
   @Override

@@ -61,9 +61,15 @@ public interface NewNode {
   /**
    * Asks for the changes that VMs need on this host, and makes them.
    *
-   * @param number 1 on the first server, and 2 on a joining one
+   * @param number 1 on the first server, 2 on the second one, and so on
+   * @param keepsLinks true if the server needs no advice about a second link
    */
-  void prepareForVms(SetupQuestions questions, int number, boolean isNode) throws SetupFailure;
+  void prepareForVms(SetupQuestions questions, int number, boolean keepsLinks) throws SetupFailure;
+
+  /** True if this host has a volume group for the disks of VMs. */
+  default boolean storesVms() {
+    return false;
+  }
 
   /** Starts the daemon, now and at each boot. */
   void startDaemon() throws SetupFailure;

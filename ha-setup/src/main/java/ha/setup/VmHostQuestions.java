@@ -10,12 +10,12 @@ import java.util.Optional;
 /**
  * Prepares this server for VMs. Each part can be skipped, and a finished part asks nothing.
  *
- * @param number 1 on the first server and 2 on a joining one, for the proposed addresses
+ * @param number 1 on the first server, 2 on the second one and so on, for the proposed addresses
  */
 record VmHostQuestions(SetupQuestions questions, HostPreparation host, int number) {
-  /** A running node gets no advice about its links, which are already configured. */
-  void run(boolean isNode) throws SetupFailure {
-    network(isNode);
+  /** See {@link NewNode#prepareForVms}. */
+  void run(boolean keepsLinks) throws SetupFailure {
+    network(keepsLinks);
     services();
     host.missingSoftware()
         .forEach(advice ->
@@ -27,8 +27,8 @@ record VmHostQuestions(SetupQuestions questions, HostPreparation host, int numbe
     return questions.dialogue();
   }
 
-  private void network(boolean isNode) throws SetupFailure {
-    NetworkAdvice advice = host.networkAdvice(number, !isNode);
+  private void network(boolean keepsLinks) throws SetupFailure {
+    NetworkAdvice advice = host.networkAdvice(number, !keepsLinks);
     if (advice.notes().isEmpty()) {
       return;
     }

@@ -2,6 +2,7 @@ package ha.setup;
 
 import ha.membership.agreement.Build;
 import ha.membership.links.KnownKeys;
+import ha.membership.links.Links;
 import ha.membership.links.NodeKey;
 import ha.model.definition.Definitions;
 import ha.setup.JoinMessage.TryBmc;
@@ -41,6 +42,8 @@ final class Doubles {
     volatile String watchdog = "";
     volatile boolean started;
     volatile boolean preparedForVms;
+    volatile int preparedAs;
+    volatile boolean storesVms;
     volatile boolean loses;
     volatile KnownKeys known = KnownKeys.NONE;
 
@@ -160,8 +163,14 @@ final class Doubles {
     }
 
     @Override
-    public void prepareForVms(SetupQuestions questions, int position, boolean isNode) {
+    public void prepareForVms(SetupQuestions questions, int position, boolean keepsLinks) {
       preparedForVms = true;
+      preparedAs = position;
+    }
+
+    @Override
+    public boolean storesVms() {
+      return storesVms;
     }
 
     @Override

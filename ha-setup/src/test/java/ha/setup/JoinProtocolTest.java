@@ -162,6 +162,43 @@ class JoinProtocolTest {
         .containsExactly(1, 1);
   }
 
+  @Test
+  void aThirdServerIsPreparedForVmsAndBothSidesLearnWhichRulesEnd() throws Exception {
+    prepare();
+    bobJoins();
+    assertThat(atAlice.heard).noneMatch(line -> line.contains("run alone"));
+    runsAlone = true;
+    alice.storesVms = true;
+    FakeMachine carol = new FakeMachine("carol", 3);
+    FakePerson atCarol =
+        new FakePerson().answers("this server's BMC", "10.0.9.3").answers("Password", "right");
+
+    try (JoinListener door = door()) {
+      CompletableFuture<Void> joining = comes(door.code(), carol, atCarol);
+      try (JoinRequest guest = door.next().orElseThrow()) {
+        var admission =
+            new NodeAdmission(
+                questions(),
+                alice,
+                alice.facts(),
+                text,
+                InstantSource.system(),
+                JoinSettings.PLAIN,
+                guest);
+        assertThat(admission.welcome(guest.from())).isTrue();
+        assertThat(atAlice.heard.getLast()).contains("to join?");
+        assertThat(atAlice.heard).anyMatch(line -> line.contains("takeover window ends"));
+        admission.admit();
+      }
+      joining.join();
+    }
+
+    assertThat(atCarol.heard).anyMatch(line -> line.contains("two of the three must be online"));
+    assertThat(carol.preparedForVms).isTrue();
+    assertThat(carol.preparedAs).isEqualTo(3);
+    assertThat(definitionsText()).contains("carol-bmc");
+  }
+
   private void bobJoins() throws Exception {
     try (JoinListener door = door()) {
       CompletableFuture<Void> joining = comes(door.code());

@@ -145,7 +145,8 @@ public record Bootstrap(
               + node
               + ", but the configuration lists only "
               + definitions.nodes().keySet()
-              + "; correct 'node' in had.yaml");
+              + "; for a new node, replace cluster.yaml with the output of 'hactl config show' on a"
+              + " member; otherwise correct 'node' in had.yaml");
     }
     if (witness && !definitions.witnesses().contains(node)) {
       throw new StartupException(

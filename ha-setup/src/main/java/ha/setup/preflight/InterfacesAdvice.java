@@ -48,8 +48,13 @@ record InterfacesAdvice(FactSource source, List<OwnAddress> addresses, List<Inte
         addresses.stream().anyMatch(own -> own.neighbours(InetAddress.ofLiteral("192.168.9.1")));
     String address = (taken ? "172.29.9." : "192.168.9.") + number + "/24";
     String note =
-        "A direct cable between the servers needs an address, such as %s. The unused ports are: %s."
-            .formatted(address, String.join(", ", ports));
+        "%s needs an address, such as %s. The unused ports are: %s."
+            .formatted(
+                number > 2
+                    ? "Connect the second link of all servers to a switch. That link"
+                    : "A direct cable between the servers",
+                address,
+                String.join(", ", ports));
     String port = ports.getFirst();
     // Another program may manage the network.
     if (isConfigured(port) || !(isConfigured(lan) || isConfigured(BridgeAdvice.BRIDGE))) {
