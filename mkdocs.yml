@@ -59,6 +59,7 @@ nav:
           - docs/guides/vms/images.md
           - docs/guides/vms/uefi-and-tpm.md
           - docs/guides/vms/snapshots.md
+          - docs/guides/vms/change-servers.md
           - docs/guides/vms/checks.md
           - docs/guides/vms/network-failures.md
           - docs/guides/vms/disk-files.md

@@ -72,6 +72,7 @@ public final class TestLeader {
   public final Map<List<Object>, ResourceStatus.State> states = new HashMap<>();
   public final List<MovePlanner.ClusterFault> faults = new ArrayList<>();
   public Instant now = Instant.parse("2026-01-01T00:00:00Z");
+  public int format = Integer.MAX_VALUE;
   public String author = "root@alice";
   public final Set<NodeName> lost = new TreeSet<>();
   public ClusterRecord record = ClusterRecord.EMPTY;
@@ -138,7 +139,7 @@ public final class TestLeader {
                           .equals(Optional.of(FindingCode.CONFIG_MISSING_DEPENDENCY.code())));
           return List.of(new LedgerEntry.DefinitionsApplied(now, yaml, author, reason));
         },
-        Integer.MAX_VALUE,
+        format,
         types,
         new NoMoves());
   }

@@ -2,6 +2,7 @@ package ha.vm;
 
 import ha.model.ResourceId;
 import ha.model.Sizes;
+import ha.model.job.ReplicaMove;
 import ha.model.vm.FirmwareVolume;
 import ha.model.vm.VmSizes;
 import java.util.Optional;
@@ -89,6 +90,14 @@ public sealed interface VmChange {
     @Override
     public String text() {
       return iso.map("insert the CD "::concat).orElse("eject the CD");
+    }
+  }
+
+  record ServerChange(ReplicaMove move) implements VmChange {
+    @Override
+    public String text() {
+      return (move.from().isPresent() ? "move the replica " : "copy the only replica ")
+          + move.text();
     }
   }
 

@@ -3,8 +3,11 @@ package ha.vm;
 import ha.host.domain.RunningVm;
 import ha.host.domain.StartSettings;
 import ha.host.domain.TypedVms;
+import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
+import ha.model.job.ReplicaMove;
 import ha.model.ledger.ClusterRecord;
 import ha.model.vm.FirmwareVolume;
 import ha.model.vm.VmDevice;
@@ -22,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +38,8 @@ import java.util.stream.Stream;
  */
 public record VmPlanner(
     ResourceId name, VmSpec spec, Optional<VmRecord> record, Optional<ManagedVolume> volume) {
+  public static final String MOVE_UNSUPPORTED = "a VM cannot change its 'storage.nodes'";
+
   /** A removed VM leaves its record with its volume, and the next VM on that volume inherits it. */
   public static VmPlanner of(ResourceId name, VmSpec spec, TypedVms state) {
     Optional<ManagedVolume> volume =
@@ -85,8 +91,8 @@ public record VmPlanner(
 
   /** Empty if the VM is as configured, or if only the notation differs. */
   public List<VmChange> changes() throws InvalidVmException {
-    requireSameNodes();
     requireSameFileSystem();
+    Optional<ReplicaMove> move = move();
     List<VmChange> changes = new ArrayList<>();
     if (createsVm()) {
       changes.add(new VmChange.VmCreation());
@@ -104,6 +110,11 @@ public record VmPlanner(
         String tag = spec.vlan(network).map(vlan -> " with VLAN " + vlan.tag()).orElse("");
         changes.add(new VmChange.NetworkChange(network, Optional.of(spec.bridge(network) + tag)));
       }
+    }
+    if (move.isPresent()) {
+      requireOnlyMove(changes);
+      changes.remove(new VmChange.IneffectiveChange("storage.volume-group"));
+      changes.addFirst(new VmChange.ServerChange(move.get()));
     }
     return changes;
   }
@@ -243,6 +254,7 @@ public record VmPlanner(
         .forEach((key, value) -> {
           VmKeyGroup group = VmKeyGroup.of(key).orElseThrow();
           if ((group == VmKeyGroup.CLOUD_INIT || group == VmKeyGroup.STORAGE)
+              && !key.equals(VmSpec.STORAGE_NODES)
               && !value.equals(old.spec().values().get(key))) {
             boolean reachesGuest =
                 group == VmKeyGroup.CLOUD_INIT && !old.attached(DeviceType.SEED).isEmpty();
@@ -260,15 +272,66 @@ public record VmPlanner(
         && old.mac(network).equals(spec.mac(network));
   }
 
-  /** The setting also places the replicas, so a wrong value would stop one. */
-  private void requireSameNodes() throws InvalidVmException {
-    if (volume.isPresent()
-        && !spec.storageNodes().isEmpty()
-        && !spec.storageNodes().containsAll(volume.get().nodes())) {
+  /**
+   * Present if {@code storage.nodes} names a server that must get a replica. An unchanged setting
+   * does not restore a replica that was dropped, so the VM can still be changed on one server.
+   */
+  public Optional<ReplicaMove> move() throws InvalidVmException {
+    Set<NodeName> wanted = Set.copyOf(spec.storageNodes());
+    List<NodeName> actual = volume.map(ManagedVolume::nodes).orElse(List.of());
+    if (wanted.isEmpty() || actual.isEmpty() || actual.containsAll(wanted)) {
+      return Optional.empty();
+    }
+    boolean movable = !createsVm() && !volume.orElseThrow().hasFiles();
+    if (wanted.containsAll(actual)
+        && (!movable || wanted.equals(Set.copyOf(record.orElseThrow().spec().storageNodes())))) {
+      return Optional.empty();
+    }
+    if (!movable) {
       throw new InvalidVmException(
-          "the disks cannot move to other nodes; set 'storage.nodes' to "
-              + volume.get().nodes()
-              + ", or replace a server with hactl init --replace");
+          (createsVm()
+                  ? "a new VM cannot move its existing disks"
+                  : "disk files cannot move to other nodes")
+              + "; set 'storage.nodes' to "
+              + actual);
+    }
+    NodeName kept =
+        actual.stream()
+            .filter(wanted::contains)
+            .findFirst()
+            .orElseThrow(() ->
+                new InvalidVmException(
+                    "only one replica can move at a time; keep %s in 'storage.nodes'"
+                        .formatted(Phrases.any(actual))));
+    return Optional.of(
+        new ReplicaMove(
+            kept,
+            actual.stream().filter(node -> !node.equals(kept)).findFirst(),
+            spec.storageNodes().stream()
+                .filter(node -> !node.equals(kept))
+                .findFirst()
+                .orElseThrow()));
+  }
+
+  /** True if a daemon without {@link ReplicaMove#FORMAT} would refuse the settings. */
+  public boolean needsMoveFormat() {
+    return !spec.storageNodes().isEmpty()
+        && (spec.existingVolume().isPresent()
+            || volume.filter(one -> !spec.storageNodes().containsAll(one.nodes())).isPresent());
+  }
+
+  /** The job of a move makes no other change. */
+  private void requireOnlyMove(List<VmChange> changes) throws InvalidVmException {
+    Optional<VmChange> other =
+        changes.stream()
+            .filter(change ->
+                !(change instanceof VmChange.IneffectiveChange
+                    || change instanceof VmChange.SizeKept))
+            .findFirst();
+    if (other.isPresent() || spec.restartSerial() > record.orElseThrow().spec().restartSerial()) {
+      throw new InvalidVmException(
+          "a move cannot be combined with another change (%s); change 'storage.nodes' before or after it"
+              .formatted(other.map(VmChange::text).orElse("restart the VM")));
     }
   }
 

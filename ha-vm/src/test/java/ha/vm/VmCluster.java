@@ -158,7 +158,7 @@ public class VmCluster {
     return host(node, address, vm, 500 * GIB);
   }
 
-  private static HostInventory host(NodeName node, String address, VmHost vm, long freeBytes) {
+  public static HostInventory host(NodeName node, String address, VmHost vm, long freeBytes) {
     var group =
         new HostInventory.VolumeGroup("vg0", freeBytes, 4 << 20, false, false, new TreeMap<>());
     return new HostInventory(

@@ -11,7 +11,8 @@ import java.util.List;
  *
  * @param name the VM, or the volume if it has no VM; empty for a change of the repository
  * @param id the ID of its volume; empty if it has none yet
- * @param item the name of the disk or the snapshot, the ID of the backup, or the VM's new name
+ * @param item the name of the disk or the snapshot, the ID of the backup, the VM's new name, or the
+ *     servers of a move
  * @param text for people
  */
 public record PlannedChange(
@@ -29,6 +30,7 @@ public record PlannedChange(
     OVERWRITE_DISK("overwrite the disk '%2$s' of %1$s"),
     DELETE_DISK("delete the disk '%2$s' of %1$s, and its data"),
     DROP_REPLICA("stop using the replica of %s on the offline server"),
+    MOVE_REPLICA("move the replica of %s %s"),
     CREATE_SNAPSHOT("take the snapshot '%2$s' of %1$s"),
     DELETE_SNAPSHOT("delete the snapshot '%2$s' of %1$s"),
     CREATE_BACKUP("store a backup of %s"),

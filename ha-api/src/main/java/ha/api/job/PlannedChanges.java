@@ -9,6 +9,7 @@ import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobStep;
 import ha.model.job.PruneDetail;
+import ha.model.job.ReplicaMove;
 import ha.model.job.RestoreDetail;
 import ha.model.job.VmTarget;
 import ha.model.ledger.ClusterRecord;
@@ -47,6 +48,13 @@ public final class PlannedChanges {
           Map.entry(
               JobAction.DROP_REPLICA,
               (all, step) -> all.add(PlannedChangeKind.DROP_REPLICA, all.plan.volume(step), "")),
+          Map.entry(
+              JobAction.RELEASE_REPLICA,
+              (all, step) ->
+                  all.add(
+                      PlannedChangeKind.MOVE_REPLICA,
+                      all.plan.volume(step),
+                      ReplicaMove.of(all.plan, all.record.volumes()).text())),
           Map.entry(
               JobAction.RECORD_SNAPSHOT,
               (all, step) -> all.addSnapshot(PlannedChangeKind.CREATE_SNAPSHOT, step)),

@@ -25,7 +25,7 @@ import { resourceFacts, ResourcePanels, resourceProblems } from "../parts/resour
 import { backupButton, VmBackups } from "../parts/vm-backups.js";
 import { CloneForm, RenameForm } from "../parts/vm-copy.js";
 import { addDiskButton, addNetworkButton, Disks, Networks } from "../parts/vm-devices.js";
-import { RemoveForm, SettingsForm } from "../parts/vm-settings.js";
+import { RemoveForm, ServersForm, SettingsForm } from "../parts/vm-settings.js";
 import { snapshotButton, Snapshots } from "../parts/vm-snapshots.js";
 import { migrationOf, Replicas, Summary } from "../parts/vm-summary.js";
 
@@ -123,7 +123,7 @@ function VmPanels({ vm, resource, status }) {
       el(
         "div.stack",
         verdict && panel("Protection", VmProtection, { verdict }),
-        panel("Replicas", Replicas, { vm, resource, status }, sshButton(vm)),
+        panel("Replicas", Replicas, { vm, resource, status }, replicaButtons(vm, status)),
         typed && panel("Snapshots", Snapshots, { vm }, snapshotButton(vm)),
         typed && panel("Backups", VmBackups, { vm, backups }, !!backups.length && backupButton(vm)),
         earlier.length > 0 && panel("Earlier jobs", Jobs, { asked: { answer: { jobs: earlier } } }),
@@ -163,6 +163,21 @@ const convertButton = ({ name, volumes }) =>
     request: { type: "ConvertVm", name },
     action: `Convert ${name}`,
   });
+
+/** @param {VmFacts} vm @param {ClusterStatus} status */
+function replicaButtons(vm, status) {
+  const current = vm.volumes[0]?.replicas.map(({ node }) => node) ?? [];
+  const others = status.nodes
+    .map(({ name }) => name)
+    .filter((name) => !current.includes(name) && !status.witnesses.includes(name));
+  if (!vm.details.typed || current.length < 2 || !others.length) return sshButton(vm);
+  const title = `Change the servers of ${vm.name}`;
+  return el(
+    "div.tools",
+    jobButton("Change servers", title, ServersForm, { vm, current, others }),
+    sshButton(vm),
+  );
+}
 
 /** @param {VmFacts} vm */
 const sshButton = ({ volumes: [volume] }) =>

@@ -1,8 +1,8 @@
-// The forms that change the settings of a VM, and that remove it.
+// The forms that change the settings or the servers of a VM, and that remove it.
 
 import { capital, el, h } from "../base/dom.js";
 import { address } from "../base/route.js";
-import { hinted, more, useFields } from "./fields.js";
+import { chosen, hinted, more, useFields } from "./fields.js";
 import { changeVm, JobForm } from "./job-form.js";
 
 const BASIC = ["memory", "cpus"];
@@ -38,6 +38,21 @@ export function SettingsForm({ vm, running, sizesOnly, onStarted }) {
     request: { ...changeVm(vm.name, set, unset), restart: !!options.values.restart },
     problem: !changed.length && "no setting was changed",
     action: options.values.restart ? `Change and restart ${vm.name}` : `Change ${vm.name}`,
+    onStarted,
+  });
+}
+
+/** @param {{ vm: VmFacts, current: string[], others: string[], onStarted: () => void }} props */
+export function ServersForm({ vm, current, others, onStarted }) {
+  const { values, list } = useFields({ kept: "", added: "" });
+  const nodes = [chosen(values.kept, current), chosen(values.added, others)];
+  return h(JobForm, {
+    fields: [
+      list("Keep the replica on", "kept", current),
+      list("Move the other replica to", "added", others),
+    ],
+    request: changeVm(vm.name, { "storage.nodes": nodes.join(",") }, []),
+    action: `Move ${vm.name}`,
     onStarted,
   });
 }

@@ -19,6 +19,7 @@ import ha.core.controller.member.LocalShutdown;
 import ha.core.controller.member.RestartWithoutLeader;
 import ha.core.controller.member.StopWithoutLeader;
 import ha.core.controller.member.UncleanExit;
+import ha.core.controller.plan.ReleasedReplicas;
 import ha.core.controller.state.ControllerView;
 import ha.core.controller.state.FenceCheckResult;
 import ha.core.controller.state.FormerConfigurations;
@@ -419,11 +420,11 @@ public final class Controller {
       case LedgerEntry.VmOperationChanged e when e.operation() instanceof VmMigration -> {
         return; // The leader has already planned with this phase.
       }
-      case LedgerEntry.Noted _,
-          LedgerEntry.VmOperationEnded _,
-          LedgerEntry.ServicesChanged _,
-          LedgerEntry.JobChanged _ -> {
+      case LedgerEntry.Noted _, LedgerEntry.VmOperationEnded _, LedgerEntry.ServicesChanged _ -> {
         // No plan depends on these.
+        return;
+      }
+      case LedgerEntry.JobChanged e when !ReleasedReplicas.dependOn(e.job(), was) -> {
         return;
       }
       case LedgerEntry.FenceConfirmed e -> {

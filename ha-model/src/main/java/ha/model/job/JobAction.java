@@ -127,6 +127,11 @@ public enum JobAction {
   ADD_REPLICA(
       "record the new replica of %s as outdated, and let the cluster start it", Trait.PLAIN),
   ADD_PEER("connect %s to its second replica", Trait.INTERRUPTIBLE),
+  LEAVE_REPLICA(
+      "wait for earlier moves, and migrate the VM if it uses the old replica of %s",
+      Trait.INTERRUPTIBLE),
+  RELEASE_REPLICA("stop the old replica of %s, and keep its data", Trait.INTERRUPTIBLE),
+  RETIRE_REPLICA("delete the DRBD configuration of %s, and keep its data", Trait.SKIPPED_IF_OFF),
 
   CHECK_EXPORT("check the directory for the export of %s", Trait.FAILS_IF_OFF),
   UPDATE_SEED("update the cloud-init settings of %s", Trait.FAILS_IF_OFF),

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * @param complete false while it is being created or removed, and if that failed
  * @param seed belongs to the guest on this volume, and exists wherever the volume has a replica
  * @param extraDisks the further volumes of its DRBD resource; the other components describe disk 0
- * @param oldReplicaOf present if this is only the leftover of that volume on a node that was off
+ * @param oldReplicaOf present if this is only the leftover of that volume on one of its former
+ *     nodes
  * @param snapshots the named ones, oldest first
  * @param halfWritten the title of the job that has begun to overwrite the disks. Nothing may use
  *     them until such a job has finished.

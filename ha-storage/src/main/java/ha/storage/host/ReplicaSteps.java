@@ -33,6 +33,7 @@ public final class ReplicaSteps {
           .on(JobAction.CHECK_ALONE, s -> new SingleReplica(s.drbd, s.replica).requireAlone())
           .on(JobAction.REMOVE_PEER, s -> new SingleReplica(s.drbd, s.replica).removePeer())
           .on(JobAction.ADD_PEER, s -> new SingleReplica(s.drbd, s.replica).addPeer())
+          .on(JobAction.RETIRE_REPLICA, s -> s.drbd.removeConfiguration())
           .on(JobAction.INITIALIZE, ReplicaSteps::initialize)
           .on(JobAction.INITIALIZE_SINGLE, ReplicaSteps::initialize)
           .on(JobAction.CREATE_FILE_SYSTEM, ReplicaSteps::createFileSystem)

@@ -29,7 +29,7 @@ public interface ManagedVolumeProblems {
                 Optional.of(volume.name()),
                 Optional.empty(),
                 volume.isOldReplica()
-                    ? new VolumeOldReplica(volume.asOnDisk().name(), node)
+                    ? VolumeOldReplica.of(volume, record)
                     : new VolumeSingleReplica(volume.name(), node)));
         continue;
       }
@@ -101,9 +101,25 @@ public interface ManagedVolumeProblems {
     }
   }
 
-  record VolumeOldReplica(ResourceId volume, NodeName node) implements ProblemKind {
+  /** {@code unneeded} is the name of an old replica whose volume has two others. */
+  record VolumeOldReplica(ResourceId volume, NodeName node, Optional<ResourceId> unneeded)
+      implements ProblemKind {
+    static VolumeOldReplica of(ManagedVolume old, ClusterRecord record) {
+      ResourceId name = old.asOnDisk().name();
+      return new VolumeOldReplica(
+          name,
+          old.nodes().getFirst(),
+          record.volume(name).filter(current -> !current.isSingle()).map(_ -> old.name()));
+    }
+
     @Override
     public Message message() {
+      if (unneeded.isPresent()) {
+        return Message.of(
+                node + " has an old replica of " + volume + ", which has moved to another server")
+            .next("the cluster never starts this replica")
+            .fixes(Fix.hactl("volume", "remove", unneeded.get()).after("to free its space, run"));
+      }
       return Message.of(
               node
                   + " has an old replica of "

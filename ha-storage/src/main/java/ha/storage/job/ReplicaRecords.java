@@ -9,6 +9,7 @@ import ha.jobs.LeaderStep;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.Job;
+import ha.model.job.ReplicaMove;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
@@ -22,16 +23,21 @@ import java.util.Optional;
 public record ReplicaRecords(JobContext context) {
   /** Only a replica that the cluster has promoted is proven to have every write (S15). */
   public void requireCurrent(ResourceId volume, NodeName node) throws Refusal {
-    ReplicaSet replicas = context.replicas(volume);
-    if (!context.isPromoted(volume, node)
-        || !replicas.current().contains(node)
-        || replicas.nodes(Replica::isFrozen).contains(node)) {
+    if (!isCurrent(volume, node)) {
       throw new Refusal(
           VolumeError.VOLUME_NOT_READY,
           "the replica of '" + volume + "' on " + node + " is not promoted and up to date",
           Fix.hactl("explain", volume),
           Fix.hactl("drbd", "status"));
     }
+  }
+
+  /** See {@link #requireCurrent}. */
+  public boolean isCurrent(ResourceId volume, NodeName node) {
+    ReplicaSet replicas = context.replicas(volume);
+    return context.isPromoted(volume, node)
+        && replicas.current().contains(node)
+        && !replicas.nodes(Replica::isFrozen).contains(node);
   }
 
   /** The data stays on the absent node, where the scheduler no longer starts the volume. */
@@ -50,6 +56,29 @@ public record ReplicaRecords(JobContext context) {
     if (context.definitions().nodes().containsKey(absent)) {
       entries.add(context.recorded(current.oldReplica(absent, job.id())));
     }
+    return entries;
+  }
+
+  /**
+   * Gives up a replica that has stopped. It keeps an outdated mark until the new one is recorded,
+   * because the kept node's DRBD file still names it.
+   */
+  public List<LedgerEntry> release(Job job, ReplicaMove move) {
+    ManagedVolume current =
+        context.record().volume(job.plan().volumes().getFirst().name()).orElseThrow();
+    NodeName node = move.from().orElseThrow();
+    List<LedgerEntry> entries = new ArrayList<>();
+    entries.add(
+        new LedgerEntry.OverrideSet(
+            context.at(),
+            new OperatorOverride.ReplicaBehind(
+                current.name(), node, context.record().position().index() + 1),
+            job.author(),
+            "the replica is moving " + move.text()));
+    entries.add(context.recorded(current.onlyOn(move.kept())));
+    job.plan().volumes().stream()
+        .filter(ManagedVolume::isOldReplica)
+        .forEach(old -> entries.add(context.recorded(old)));
     return entries;
   }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Keeps the other jobs from failing on a snapshot, and from deleting one unnoticed (S14). */
-record SnapshotConflicts(JobContext context, ManagedVolume volume) {
+public record SnapshotConflicts(JobContext context, ManagedVolume volume) {
   /** LVM cannot extend an active logical volume that has a snapshot, and deletes both together. */
   void requireNoneOfDisk(int number, String change) throws Refusal {
     requireNone(
@@ -41,6 +41,13 @@ record SnapshotConflicts(JobContext context, ManagedVolume volume) {
                     .formatted(snapshot.name(), node)));
     return volume.withSnapshots(
         volume.snapshots().stream().map(snapshot -> snapshot.without(node)).toList());
+  }
+
+  /** The snapshots of a replica do not move with it. */
+  public void requireCopiesBesides(NodeName node) throws Refusal {
+    requireNone(
+        snapshot -> snapshot.spec().nodes().equals(List.of(node)),
+        "moving the replica would delete its only copy, on " + node);
   }
 
   private void requireNone(Predicate<VolumeSnapshot> conflicts, String rule) throws Refusal {

@@ -98,6 +98,24 @@ public final class SpaceAllocator {
         host, new VolumeGroup(name, free, DEFAULT_EXTENT, true, false, new TreeMap<>()), path);
   }
 
+  /** The space for new volumes, without that of the volumes which jobs have yet to allocate. */
+  public static long freeBytes(HostInventory host, StorageTarget target, List<ManagedVolume> known)
+      throws Refusal {
+    SpaceAllocator space = of(host, target, known);
+    return space.freeBytes
+        - known.stream()
+            .filter(volume -> !volume.complete() && !volume.isOldReplica())
+            .flatMap(volume -> volume.disks().stream())
+            .filter(disk ->
+                disk.on(host.node())
+                    .filter(one ->
+                        one.volumeGroup().equals(space.group.name())
+                            && space.sizeOf(one.logicalVolume()).isEmpty())
+                    .isPresent())
+            .mapToLong(ManagedVolume::backingBytes)
+            .sum();
+  }
+
   /** Uses only the disk that the request names, which belongs to this volume group. */
   static SpaceAllocator onNamedDisk(HostInventory host, String group) throws Refusal {
     SpaceAllocator space = existing(host, group);

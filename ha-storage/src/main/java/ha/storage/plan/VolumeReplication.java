@@ -12,6 +12,7 @@ import ha.model.Phrases;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobStep;
+import ha.model.job.ReplicaMove;
 import ha.model.message.Fix;
 import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
@@ -48,7 +49,8 @@ public record VolumeReplication(
     if (request.node().filter(node -> !holders.contains(node)).isPresent()) {
       throw Refusal.invalid(
           "'%s' already has its replicas on %s".formatted(volume.name(), Phrases.all(holders)),
-          "to move one to " + request.node().get() + ", first remove its server from the cluster");
+          "to move the replica of a VM, run: hactl vm set VM storage.nodes=%s,%s"
+              .formatted(holders.getFirst(), request.node().get()));
     }
     for (ManagedVolume.Backing replica : volume.replicas()) {
       if (size(replica).isEmpty() && request.node().orElse(replica.node()).equals(replica.node())) {
@@ -73,6 +75,61 @@ public record VolumeReplication(
     return Optional.of(job(List.of(), VolumePlans.synchronize(volume), List.of()));
   }
 
+  /**
+   * Plans a move. It deletes nothing, because a change of the configuration can cause it (S14).
+   *
+   * @param recording the leader's steps that record the move for the volume's user
+   */
+  public JobPlan move(ManagedVolume volume, ReplicaMove move, List<JobStep> recording)
+      throws Refusal {
+    for (NodeName node : List.of(move.kept(), move.to())) {
+      if (preflight.host(node).drbd9().isPresent()) {
+        throw Refusal.invalid(
+            "a volume with one replica needs the kernel's DRBD 8.4, but " + node + " has DRBD 9",
+            "back up the VM, and restore it with --nodes");
+      }
+    }
+    List<ManagedVolume> leftovers =
+        new KnownVolumes(preflight).oldReplicas(volume.name(), move.to());
+    if (!leftovers.isEmpty()) {
+      throw Preflight.notReady(
+          move.to() + " still has an old replica of " + volume.name(),
+          Fix.hactl("volume", "remove", leftovers.getFirst().name()).after("to delete it, run"));
+    }
+    boolean inSync = context.replicas(volume.name()).isRedundant();
+    if (!inSync) {
+      new ReplicaRecords(context).requireCurrent(volume.name(), move.kept());
+    }
+    Optional<NodeName> from = move.from().filter(context.definitions().nodes()::containsKey);
+    if (from.isPresent() && !context.isConfirmedOff(from.get())) {
+      preflight.host(from.get());
+    }
+    if (move.from().isPresent()) {
+      new SnapshotConflicts(context, volume).requireCopiesBesides(move.from().get());
+    }
+    requireSuitable(volume, move.to(), List.of());
+    ManagedVolume next = allocated(volume.onlyOn(move.kept()), move.to(), List.of());
+    var _ =
+        context
+            .configuration()
+            .entries(new VolumeResources(context, next).allowedOnReplicas(), draft.author(), "");
+    return VolumePlans.moveReplica(
+        next,
+        move.from().isPresent(),
+        from.map(node -> volume.oldReplica(node, draft.nextJob())),
+        inSync,
+        recording);
+  }
+
+  private void requireSuitable(ManagedVolume volume, NodeName node, List<ManagedVolume> old)
+      throws Refusal {
+    HostInventory host = preflight.storageHost(node, volume.fileSystem());
+    if (volume.seed().isPresent()) {
+      Preflight.requirePrograms(host, List.of("xorrisofs"));
+    }
+    requireFreeNumbers(volume, host, old);
+  }
+
   private JobPlan addReplica(ManagedVolume volume, NodeName source) throws Refusal {
     if (volume.hasClusterFileSystem()) {
       throw Refusal.invalid(
@@ -94,11 +151,8 @@ public record VolumeReplication(
       known.requireNoJob(replica);
       before.addAll(known.removal(replica).steps());
     }
-    HostInventory host = preflight.storageHost(node, volume.fileSystem());
-    if (volume.seed().isPresent()) {
-      Preflight.requirePrograms(host, List.of("xorrisofs"));
-    }
-    requireFreeNumbers(volume, host, old);
+
+    requireSuitable(volume, node, old);
     Optional<ManagedVolume> moved =
         old.isEmpty() ? withMovedDisk(volume, source, node) : Optional.empty();
     ManagedVolume next =
@@ -140,8 +194,14 @@ public record VolumeReplication(
   }
 
   private NodeName destination(ManagedVolume volume, NodeName source) throws Refusal {
+    List<NodeName> allowed =
+        KnownVolumes.vmOn(volume, context)
+            .map(vm -> context.definitions().vms().get(vm.name()))
+            .map(VmSpec::storageNodes)
+            .orElse(List.of());
     List<NodeName> others =
-        context.definitions().servers().stream().filter(node -> !node.equals(source)).toList();
+        (allowed.isEmpty() ? context.definitions().servers() : allowed)
+            .stream().filter(node -> !node.equals(source)).toList();
     if (others.isEmpty()) {
       throw Refusal.invalid(
           "the cluster has only one server", "to add the second one, run: hactl init");
@@ -154,15 +214,11 @@ public record VolumeReplication(
     NodeName node = request.node().orElse(others.getFirst());
     preflight.host(node);
     Preflight.requireDisksOn(request.target(), List.of(node));
-    List<NodeName> allowed =
-        KnownVolumes.vmOn(volume, context)
-            .map(vm -> context.definitions().vms().get(vm.name()))
-            .map(VmSpec::storageNodes)
-            .orElse(List.of());
+
     if (!allowed.isEmpty() && !allowed.contains(node)) {
       throw Refusal.invalid(
           "'storage.nodes' of the VM on '" + volume.name() + "' does not list " + node,
-          "remove that key with hactl config edit");
+          "run: hactl vm set VM storage.nodes=%s,%s".formatted(source, node));
     }
     return node;
   }

@@ -65,7 +65,7 @@ public final class RequestedSpecs {
     put.accept(disk + ".image-node", file.map(DiskImage::node));
     put.accept(disk + ".image-member", file.flatMap(DiskImage::member));
     put.accept(
-        "storage.nodes",
+        VmSpec.STORAGE_NODES,
         lines(nodes)
             .filter(_ ->
                 request.volume().isEmpty()
@@ -169,7 +169,9 @@ public final class RequestedSpecs {
 
   /** A command separates names with commas, and Hyper-V shows a MAC address with hyphens. */
   private static String normalized(String path, String value) {
-    if (path.equals(VmSpec.BOOT) || path.equals("cloud-init.dns")) {
+    if (path.equals(VmSpec.BOOT)
+        || path.equals("cloud-init.dns")
+        || path.equals(VmSpec.STORAGE_NODES)) {
       return value.replaceAll("[\\[\\]]", "").strip().replaceAll("[,\\s]+", "\n");
     }
     return path.endsWith(".mac") ? value.replace('-', ':') : value;
@@ -182,9 +184,9 @@ public final class RequestedSpecs {
                 "'" + path + "' is not a setting of a VM",
                 "use "
                     + String.join(", ", VmKeyGroup.SETTINGS.keys().names())
-                    + ", description, disks.NAME.size or .bus, networks.NAME.bridge or .vlan, or"
-                    + " cloud-init.KEY; for resource options and agent parameters, use hactl"
-                    + " resource set"));
+                    + ", description, disks.NAME.size or .bus, networks.NAME.bridge or .vlan,"
+                    + " storage.nodes, or cloud-init.KEY; for resource options and agent"
+                    + " parameters, use hactl resource set"));
   }
 
   /**

@@ -28,7 +28,9 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "%nExample: more memory and a larger disk",
-      "  hactl vm set web memory=8G disks.data.size=300G"
+      "  hactl vm set web memory=8G disks.data.size=300G",
+      "%nExample: keep the replica on alice, and move the other one to carol",
+      "  hactl vm set web storage.nodes=alice,carol"
     })
 final class SetVmCommand implements Callable<Integer> {
   private final Context context;
@@ -63,7 +65,11 @@ final class SetVmCommand implements Callable<Integer> {
       requireDevice(key, "disk", VmSpec::disks);
       requireDevice(key, "network", VmSpec::networks);
     }
-    return new JobStarter(context, options).run(ChangeVm.of(name, values, unset));
+    JobStarter starter = new JobStarter(context, options);
+    ChangeVm request = ChangeVm.of(name, values, unset);
+    return values.containsKey(VmSpec.STORAGE_NODES)
+        ? starter.runConfirmed(request, "Move the replica?")
+        : starter.run(request);
   }
 
   /** The request also adds devices, so a misspelled name would give the guest a new one. */

@@ -266,8 +266,7 @@ final class JobView {
                   + Sizes.rounded(different)
                   + "; see \"Repair differing replicas\" in docs/guides/storage/volumes.md";
 
-      case REPLICATE ->
-          volumes.getFirst().name() + " is in sync on " + Phrases.all(volumes.getFirst().nodes());
+      case REPLICATE -> replicated(job.plan());
       case PATCH -> patched(job.plan().detail(PatchDetail.class).orElseThrow());
       case REPLACE_SERVER ->
           ReplacementDetail.of(job).server() + " is a member, and has its replicas";
@@ -277,6 +276,20 @@ final class JobView {
       case REMOVE -> name + removed(job.plan());
       case BENCH -> "the benchmark is complete, and its scratch volumes were deleted";
     };
+  }
+
+  private static String replicated(JobPlan plan) {
+    ManagedVolume volume = plan.volumes().getFirst();
+    return volume.name()
+        + " is in sync on "
+        + Phrases.all(volume.nodes())
+        + plan.steps().stream()
+            .filter(step -> step.action() == JobAction.RETIRE_REPLICA)
+            .findFirst()
+            .map(step ->
+                ". To delete the old replica on %s, run: hactl volume remove %s"
+                    .formatted(step.nodes().getFirst(), step.volume()))
+            .orElse("");
   }
 
   private static String removed(JobPlan plan) {

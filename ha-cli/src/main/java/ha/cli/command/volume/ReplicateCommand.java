@@ -68,11 +68,13 @@ final class ReplicateCommand implements Callable<Integer> {
   public Integer call() {
     var target = storage.target(new StorageOptions.NodePairOptions());
     List<ManagedVolume> all = new Session(context).ask(Endpoints.MANAGED_VOLUMES).volumes();
+
     List<ResourceId> existing =
         all.stream().filter(ManagedVolume::complete).map(ManagedVolume::name).toList();
     List<ManagedVolume> old =
         all.stream()
             .filter(ManagedVolume::isOldReplica)
+            .filter(replica -> !isLeftByMove(replica, all))
             .filter(replica -> names.isEmpty() || names.contains(replica.asOnDisk().name()))
             .filter(replica -> node == null || replica.on(node).isPresent())
             .toList();
@@ -100,6 +102,14 @@ final class ReplicateCommand implements Callable<Integer> {
             && jobs.stream().allMatch(job -> job.state().isActive() || JobView.succeeded(job))
         ? ExitCode.OK
         : ExitCode.FAILED;
+  }
+
+  /** A volume that has its replicas on two servers gets no job that would delete an old one. */
+  private boolean isLeftByMove(ManagedVolume old, List<ManagedVolume> all) {
+    return all.stream()
+        .filter(volume -> volume.name().equals(old.asOnDisk().name()) && !volume.isSingle())
+        .anyMatch(
+            volume -> new Session(context).definitions().servers().containsAll(volume.nodes()));
   }
 
   private static String deletion(ManagedVolume old) {

@@ -38,7 +38,9 @@ public final class StorageOptions {
         names = "--nodes",
         split = ",",
         paramLabel = "NODE",
-        description = "The two nodes that get a replica. Required with more than two nodes.")
+        description =
+            "The two nodes that get a replica. With more than two servers, a volume needs this"
+                + " option, and a VM gets those with the most room.")
     private List<NodeName> nodes = new ArrayList<>();
 
     @Option(

@@ -1,6 +1,7 @@
 package ha.core.api.config;
 
 import ha.agents.guest.ConfiguredVm;
+import ha.api.ApiError;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.PlanSummary;
@@ -13,6 +14,7 @@ import ha.jobs.JobLocks;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.MountedFileSystem;
+import ha.model.job.ReplicaMove;
 import ha.model.message.Fix;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
@@ -54,6 +56,10 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<String> risks) {
       if (spec != null) {
         requireSameVm(name, spec, view);
         requireNotRenamed(name, spec, before, view);
+        if (view.format() < ReplicaMove.FORMAT
+            && VmPlanner.of(name, spec, TypedVms.of(view.record())).needsMoveFormat()) {
+          throw new Refusal(ApiError.upgradeRequired(VmPlanner.MOVE_UNSUPPORTED));
+        }
       }
     }
     requireSameMounts(next, view);

@@ -37,6 +37,7 @@ import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
 import ha.model.vm.MigrationProgress;
+import ha.model.volume.ManagedVolume;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -103,6 +104,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
                   + device));
     }
     ResourceId resource = found.getFirst().id();
+    requireReplicas(resource, request.peer());
     if (request.cause().isPresent()) {
       return mark(resource, request.peer(), request.cause().get());
     }
@@ -116,6 +118,27 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     return request.epoch().isPresent()
         ? CallResult.answered(known(resource, request.peer(), request.epoch().get()))
         : declare(resource, request);
+  }
+
+  /**
+   * An old replica that someone has started manually gets no permission to write (S15). Its node
+   * also gets no new mark once it has a successor, because nothing would lift that mark.
+   */
+  private void requireReplicas(ResourceId resource, NodeName peer) throws Refusal {
+    ManagedVolume volume =
+        situation.record().volume(resource).filter(ManagedVolume::complete).orElse(null);
+    if (volume == null) {
+      return;
+    }
+    for (NodeName node :
+        volume.isSingle() ? List.of(call.receivedBy()) : List.of(call.receivedBy(), peer)) {
+      if (definitions.servers().contains(node) && volume.on(node).isEmpty()) {
+        throw new Refusal(
+            RequestError.FENCE_PEER_REFUSED,
+            "%s has no current replica of %s".formatted(node, resource),
+            Fix.hactl("volume", "show", resource));
+      }
+    }
   }
 
   /** Commits nothing, so a rehearsal never causes a fence. Its volume blocks instead. */

@@ -85,6 +85,7 @@ public final class UnfinishedVms {
         nodes.removeAll(volume.nodes());
       } else if (volume.complete() && volume.name().value().equals(drbdName)) {
         nodes.retainAll(volume.nodes());
+        ReleasedReplicas.bannedNode(volume.name(), record).ifPresent(nodes::remove);
       }
     }
     return nodes;

@@ -142,9 +142,7 @@ final class VmReader {
           "",
           "add firmware: uefi, or remove 'secure-boot'");
     }
-    if (vm.has("volume")) {
-      refuse(vm, "storage", "does not apply to an existing volume");
-    }
+
     if (spec.fileSystem().isPresent() && spec.flag("discard")) {
       refuse(vm, "discard", "would release the space that the files of the disks have reserved");
     }
@@ -229,6 +227,13 @@ final class VmReader {
         values.getOrDefault(VmSpec.NEW_VOLUME, "none"), VmExpansion.MAX_VOLUME_NAME)) {
       storage.wrong(
           "name", "at most 40 letters, digits and hyphens", "use a name such as web-disk2");
+    }
+    if (vm.has("volume")) {
+      refuse(storage, "name", "does not apply to an existing volume");
+      refuse(storage, "link", "does not apply to an existing volume");
+      if (!storage.has("nodes")) {
+        refuse(storage, "volume-group", "applies to an existing volume only together with 'nodes'");
+      }
     }
     if (vm.has(VmSpec.FILE_SYSTEM)) {
       refuse(storage, "volume-group", "does not apply to files");
