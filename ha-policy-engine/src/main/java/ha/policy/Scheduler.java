@@ -2,6 +2,7 @@ package ha.policy;
 
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.ledger.PlacementMode;
 import ha.model.plan.Plan;
 import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.Snapshot;
@@ -39,6 +40,7 @@ import ha.policy.ordering.PendingStarts;
 import ha.policy.ordering.ProbeOrderings;
 import ha.policy.ordering.RemoteOrderings;
 import ha.policy.ordering.SpareStops;
+import ha.policy.ordering.VmOrderings;
 import ha.policy.ordering.VolumesInUse;
 import ha.policy.placement.ColocationReader;
 import ha.policy.placement.Locations;
@@ -49,7 +51,9 @@ import ha.policy.placement.RemotePlacement;
 import ha.policy.placement.RetryPermits;
 import ha.policy.placement.ShutdownLocks;
 import ha.policy.placement.Tickets;
+import ha.policy.placement.VmHints;
 import ha.policy.plan.PlanWriter;
+import ha.policy.vms.VmLayout;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -88,11 +92,32 @@ public final class Scheduler {
   }
 
   private static Plan plan(Snapshot snapshot, Supplier<DecisionFacts> facts) {
-    return UnsuitableNodes.avoid(
-        snapshot,
-        bans ->
-            PlanWriter.write(
-                act(RetryPermits.place(permits -> place(facts.get(), bans, permits)))));
+    return UnsuitableNodes.avoid(snapshot, bans -> PlanWriter.write(graph(facts, bans)));
+  }
+
+  /** The places of the typed VMs after the plan, and the live migrations that are possible then. */
+  public static VmLayout layout(Definitions definitions, Snapshot snapshot, Instant now) {
+    Definitions unrestricted = PlacementMode.FULL.addTo(definitions);
+    return graph(
+            () -> understand(unrestricted, snapshot, now, Set.of(), Set.of()),
+            UnsuitableNodes.reports(snapshot))
+        .places
+        .vmLayout()
+        .orElse(VmLayout.EMPTY);
+  }
+
+  /** Places the typed VMs again as long as the actions cannot carry out one of their steps. */
+  private static ActionGraph graph(Supplier<DecisionFacts> facts, List<CannotRun> bans) {
+    VmHints hints = VmHints.NONE;
+    while (true) {
+      VmHints known = hints;
+      ActionGraph graph =
+          act(RetryPermits.place(permits -> place(facts.get(), bans, permits, known)));
+      hints = known.plus(VmOrderings.impossibleSteps(graph));
+      if (hints.equals(known)) {
+        return graph;
+      }
+    }
   }
 
   /** Derives the state of the nodes and resources, including failures. */
@@ -116,7 +141,8 @@ public final class Scheduler {
   }
 
   /** Applies the preferences, then assigns nodes to the resources in order of priority. */
-  private static Placements place(DecisionFacts facts, List<CannotRun> bans, RetryPermits permits) {
+  private static Placements place(
+      DecisionFacts facts, List<CannotRun> bans, RetryPermits permits, VmHints hints) {
     Placements places = new Placements(facts);
     Locations.apply(places);
     NodeScoring.apply(places, permits);
@@ -125,7 +151,7 @@ public final class Scheduler {
     Tickets.apply(places);
     RemotePlacement.apply(places);
     ColocationReader.read(places);
-    Placer.placeAll(places);
+    Placer.placeAll(places, hints);
     return places;
   }
 
@@ -137,7 +163,8 @@ public final class Scheduler {
             place(
                 understand(former, snapshot, current.now, Set.of(), Set.of()),
                 List.of(),
-                RetryPermits.NONE));
+                RetryPermits.NONE,
+                VmHints.NONE));
     PrimitiveActions.create(graph);
     CollectiveActions.create(graph);
     ConstraintOrderings.apply(graph);
@@ -179,6 +206,7 @@ public final class Scheduler {
     Reloads.drop(graph);
     Migrations.apply(graph);
     HandoverOrderings.apply(graph);
+    VmOrderings.apply(graph);
     LoadOrderings.apply(graph);
     SpareStops.create(graph);
     Notifications.create(graph);

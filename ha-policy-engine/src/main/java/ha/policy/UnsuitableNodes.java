@@ -35,8 +35,7 @@ final class UnsuitableNodes {
    */
   static Plan avoid(Snapshot snapshot, Function<List<CannotRun>, Plan> planner) {
     Plan plain = planner.apply(List.of());
-    List<CannotRun> bans = new ArrayList<>();
-    snapshot.nodes().forEach((node, state) -> bans.addAll(CannotRun.in(node, state.attributes())));
+    List<CannotRun> bans = reports(snapshot);
     for (int attempt = 0; attempt < MAX_ATTEMPTS && !bans.isEmpty(); attempt++) {
       Plan avoiding = planner.apply(bans);
       Set<String> stranded = stranded(plain, avoiding);
@@ -49,6 +48,12 @@ final class UnsuitableNodes {
       }
     }
     return plain;
+  }
+
+  static List<CannotRun> reports(Snapshot snapshot) {
+    List<CannotRun> all = new ArrayList<>();
+    snapshot.nodes().forEach((node, state) -> all.addAll(CannotRun.in(node, state.attributes())));
+    return all;
   }
 
   /** Resources that get fewer instances because of the bans. */

@@ -25,6 +25,8 @@ public record MemoryBudget(
   public static final long MIN_IN_BYTES = 1L << 30;
 
   private static final long MIB = 1L << 20;
+  private static final long RESERVE_BYTES = 64 * MIB;
+  private static final int RESERVE_DIVISOR = 64;
 
   /** False for other resources, and for a VM whose memory may be overcommitted. */
   public static boolean needsMemory(Primitive resource) {
@@ -51,6 +53,19 @@ public record MemoryBudget(
     return configured(node)
         .flatMap(capacity -> amount(vm.utilization()).map(need -> bytes(need, capacity)))
         .or(() -> size(vm));
+  }
+
+  /**
+   * The share of the node's capacity that a resource takes. A VM needs more than its guest sees,
+   * for its device model and page tables. A configured capacity has to allow for that itself.
+   */
+  public long claim(Primitive resource, NodeName node) {
+    if (isConfigured(node)) {
+      return need(resource, node).orElse(0L);
+    }
+    return needsMemory(resource)
+        ? size(resource).map(size -> size + RESERVE_BYTES + size / RESERVE_DIVISOR).orElse(0L)
+        : 0;
   }
 
   /** The size in the VM's definition. */

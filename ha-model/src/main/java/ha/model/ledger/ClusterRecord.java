@@ -59,6 +59,8 @@ import java.util.stream.Stream;
  * @param images the image library, by name
  * @param backups the results of backups and restore tests; see {@link BackupCoverage}
  * @param repository the results of the checks of the latest backup repository
+ * @param vmPlacementSince the number of the revision, or 0, with which the cluster reached {@link
+ *     PlacementMode#FORMAT}
  */
 public record ClusterRecord(
     Position position,
@@ -85,7 +87,8 @@ public record ClusterRecord(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmRecord> vms,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LibraryImage> images,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupStatus> backups,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<RepositoryStatus> repository) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<RepositoryStatus> repository,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> vmPlacementSince) {
   public static final int HISTORY_KEPT = 1000;
   static final int REVISIONS_KEPT = 50;
 
@@ -115,6 +118,7 @@ public record ClusterRecord(
           List.of(),
           List.of(),
           List.of(),
+          Optional.empty(),
           Optional.empty());
 
   public ClusterRecord {

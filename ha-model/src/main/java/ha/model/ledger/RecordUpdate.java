@@ -160,7 +160,14 @@ final class RecordUpdate {
             : former.backups(),
         entry instanceof LedgerEntry.RepositoryChanged e
             ? Optional.of(e.status())
-            : former.repository());
+            : former.repository(),
+        former.vmPlacementSince().or(() -> placementBegins(entry)));
+  }
+
+  private Optional<Long> placementBegins(LedgerEntry entry) {
+    return entry instanceof LedgerEntry.FormatRaised e && e.format() >= PlacementMode.FORMAT
+        ? Optional.of(former.revision().map(Revision::number).orElse(0L))
+        : Optional.empty();
   }
 
   private void jobChanged(Job job, Instant at) {

@@ -34,6 +34,15 @@ public record Decision(
   /** The rule of the reason for {@link #awaitsMigration}. */
   public static final String AWAITS_MIGRATION = "awaits-migration";
 
+  /** The rule of a typed VM's stop for a higher priority. */
+  public static final String DISPLACED = "displaced";
+
+  /** The rule of a node that has too little memory for a typed VM. */
+  public static final String MEMORY = "memory";
+
+  /** The rule of a node that is possible for a typed VM, but was not chosen. */
+  public static final String VM_PLACEMENT = "vm-placement";
+
   /** Whether the resource is left as it is until a migration ends. A new plan must follow then. */
   public boolean awaitsMigration() {
     return reasons.stream().anyMatch(reason -> reason.rule().equals(AWAITS_MIGRATION));

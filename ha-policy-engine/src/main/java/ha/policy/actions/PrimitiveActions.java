@@ -2,6 +2,7 @@ package ha.policy.actions;
 
 import ha.model.Phrases;
 import ha.model.Role;
+import ha.model.plan.Decision;
 import ha.model.plan.Meaning;
 import ha.model.plan.Reason;
 import ha.model.plan.ResourceProblems.MultipleActive;
@@ -75,7 +76,17 @@ public final class PrimitiveActions {
           graph.places.isMovedByOverride(r, current, chosen)
               ? "an administrator requested a move of " + r.base()
               : chosen + " is a better node for " + r.base() + " than " + current;
-      need(Reason.of("move", current.unavailability().map(Meaning::text).orElse(better)));
+      Optional<Reason> leaves = graph.places.whyLeaves(r);
+      String text =
+          current
+              .unavailability()
+              .map(Meaning::text)
+              .or(() -> leaves.map(Reason::text))
+              .orElse(better);
+      need(
+          leaves
+              .filter(each -> each.rule().equals(Decision.DISPLACED))
+              .orElse(Reason.of("move", text)));
     } else if (migrating && chosen != current) {
       need(Reason.of("move", "the migration of " + r.base() + " to " + chosen + " continues"));
     } else if (r.failed) {

@@ -91,6 +91,12 @@ public final class Scores {
     }
   }
 
+  /** Records a reason, and adds its score if it has one. */
+  public void note(int node, Reason reason) {
+    values[node] = sum(values[node], reason.score().map(Score::value).orElse(0));
+    record(node, reason);
+  }
+
   /** Forbids every node. */
   public void forbidAll(Reason why) {
     for (int node = 0; node < values.length; node++) {

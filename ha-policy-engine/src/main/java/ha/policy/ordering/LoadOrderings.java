@@ -5,8 +5,11 @@ import ha.policy.actions.ActionGraph;
 import ha.policy.facts.ClusterOptions.PlacementStrategy;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
+import ha.policy.placement.VmSteps.VmStep;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Phase: on each node, stops that free capacity run before starts that need it. An ordering that
@@ -19,6 +22,8 @@ public final class LoadOrderings {
     if (graph.facts.options.strategy() == PlacementStrategy.DEFAULT) {
       return;
     }
+    Set<Resource> typed =
+        graph.places.vmSteps().steps().stream().map(VmStep::vm).collect(Collectors.toSet());
     for (Node node : graph.facts.nodes) {
       List<Action> leaving = new ArrayList<>();
       List<Action> coming = new ArrayList<>();
@@ -32,7 +37,11 @@ public final class LoadOrderings {
       }
       for (Action stop : leaving) {
         for (Action begin : coming) {
-          if (stop.resource != begin.resource && !ActionReachability.after(begin).contains(stop)) {
+          // The placement has ordered the typed VMs among themselves.
+          boolean ordered = typed.contains(stop.resource) && typed.contains(begin.resource);
+          if (stop.resource != begin.resource
+              && !ordered
+              && !ActionReachability.after(begin).contains(stop)) {
             graph.order(stop, begin);
           }
         }

@@ -55,6 +55,11 @@ public final class Handovers {
         && vm.active.equals(instance.active);
   }
 
+  /** Whether the volume can follow a live migration of this VM. */
+  boolean carries(Resource volume, Resource vm) {
+    return vmOfClone.get(volume) == vm;
+  }
+
   /** All handovers; valid after placement. */
   public List<Handover> all() {
     return vmOfClone.keySet().stream().flatMap(volume -> of(volume).stream()).toList();

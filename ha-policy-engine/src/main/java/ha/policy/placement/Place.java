@@ -32,6 +32,13 @@ final class Place {
   Resource standsFor;
 
   Optional<NextRole> next;
+
+  /** Why a typed VM leaves its node, if a rule or a capacity is the cause. */
+  @Nullable Reason leaves;
+
+  /** True if a typed VM gets to its node by a start, although it may be able to migrate. */
+  boolean cold;
+
   boolean exclusiveDiscovery;
 
   /** Fewer instances are wanted than nodes are available. */

@@ -10,6 +10,7 @@ import ha.policy.facts.NextRole;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
+import ha.policy.vms.VmLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,6 +31,11 @@ public final class Placements {
   public final List<DecisionFacts.Obsolete> obsolete = new ArrayList<>();
 
   public final Handovers handovers;
+
+  /** Null if the typed VMs have no placement of their own. */
+  @Nullable VmPlacement vms;
+
+  VmSteps vmSteps = VmSteps.NONE;
 
   private final List<Place> places;
   private final List<NodeCapacity> rooms;
@@ -54,6 +60,28 @@ public final class Placements {
     colocations.add(colocation);
     of(colocation.dependent()).colocatedWith.addFirst(colocation);
     of(colocation.primary()).dependents.addFirst(colocation);
+  }
+
+  /** Leaves a rule between typed VMs to their placement. Only a ban still orders actions. */
+  void handOver(Colocation rule) {
+    of(rule.dependent()).colocatedWith.remove(rule);
+    of(rule.primary()).dependents.remove(rule);
+    if (rule.mandatory()) {
+      colocations.remove(rule);
+    }
+  }
+
+  public VmSteps vmSteps() {
+    return vmSteps;
+  }
+
+  public Optional<VmLayout> vmLayout() {
+    return Optional.ofNullable(vms).map(VmPlacement::layout);
+  }
+
+  /** The rule, capacity or priority for which a typed VM leaves its node. */
+  public Optional<Reason> whyLeaves(Resource r) {
+    return Optional.ofNullable(of(r).leaves);
   }
 
   /** The resource's assigned node, or null. */
@@ -165,7 +193,7 @@ public final class Placements {
 
   /** False after an aborted migration, because either node may have a partial copy. */
   public boolean mayMigrate(Resource r) {
-    return r.liveMigration && (r.partialTarget == null || of(r).migratesOn);
+    return r.liveMigration && !of(r).cold && (r.partialTarget == null || of(r).migratesOn);
   }
 
   /** Whether a move override on the resource or an ancestor causes this move. */

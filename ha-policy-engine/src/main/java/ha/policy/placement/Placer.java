@@ -2,6 +2,8 @@ package ha.policy.placement;
 
 import ha.model.Role;
 import ha.model.Score;
+import ha.model.definition.Definitions;
+import ha.model.ledger.PlacementMode;
 import ha.model.plan.Meaning.NoQuorum;
 import ha.model.plan.Reason;
 import ha.policy.facts.BundleReplica;
@@ -12,6 +14,12 @@ import ha.policy.facts.Node;
 import ha.policy.facts.RemoteStatus;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Phase: assigns a node to every resource. */
@@ -22,6 +30,9 @@ public final class Placer {
   private final ClonePlacer clones;
   private final Promotion promotion;
 
+  /** The volumes whose promotion waits for the placement of their VMs. */
+  private final Set<Resource> following = new HashSet<>();
+
   private Placer(Placements places) {
     this.places = places;
     this.colocation = new ColocationScores(places);
@@ -30,7 +41,7 @@ public final class Placer {
     this.promotion = new Promotion(places, colocation, merger, this::withdraw);
   }
 
-  public static void placeAll(Placements places) {
+  public static void placeAll(Placements places, VmHints hints) {
     Placer placer = new Placer(places);
     if (places.facts.options.strategy() != PlacementStrategy.DEFAULT) {
       PlacementSorting.sort(places, placer.merger);
@@ -39,6 +50,12 @@ public final class Placer {
       if (r.isConnection()) {
         placer.place(r, r.partialTarget);
       }
+    }
+    Definitions definitions = places.facts.definitions;
+    if (!definitions.vms().isEmpty() && PlacementMode.of(definitions) != PlacementMode.GENERIC) {
+      VmPlacement vms = new VmPlacement(places, placer, hints);
+      places.vms = vms;
+      places.vmSteps = vms.steps();
     }
     for (Resource r : places.resources) {
       placer.place(r, null);
@@ -115,10 +132,54 @@ public final class Placer {
     distribute(clone);
     KeepInstancesInPlace.keep(places, clone);
     places.of(clone).provisional = false;
-    if (clone.promotable) {
-      promotion.choose(clone);
+    if (clone.promotable && !following.contains(clone)) {
+      promotion.choose(clone, null);
     }
     return null;
+  }
+
+  /** Places the replicas, and returns the nodes on which each volume could be promoted. */
+  Map<Resource, Map<Node, Integer>> placeReplicas(
+      List<Resource> volumes, Predicate<Resource> isVm) {
+    following.addAll(volumes);
+    Map<Resource, Scores> own = new HashMap<>();
+    volumes.forEach(volume -> own.put(volume, places.scores(volume).workingCopy()));
+    Map<Resource, Map<Node, Integer>> promotable = new HashMap<>();
+    for (Resource volume : volumes) {
+      place(volume, null);
+      Scores scores = own.getOrDefault(volume, places.scores(volume));
+      promotable.put(volume, promotion.candidates(volume, scores, isVm.or(following::contains)));
+    }
+    return promotable;
+  }
+
+  /** Promotes the volume on the node of its VMs, after the volumes that it depends on. */
+  void promote(Resource volume, Map<Resource, Node> nodes) {
+    if (following.remove(volume)) {
+      places.of(volume).colocatedWith.forEach(c -> promote(c.primary(), nodes));
+      promotion.choose(volume, nodes.get(volume));
+    }
+  }
+
+  /** Applies the colocations of a primitive, and the preferences of its dependents. */
+  void followAllExcept(Resource r, List<Colocation> exceptions) {
+    for (Colocation c : Colocations.of(places, r)) {
+      if (!exceptions.contains(c)) {
+        follow(r, c);
+      }
+    }
+    merger.addDependents(r, false);
+    if (places.of(r).becomes(Role.STOPPED)) {
+      banEverywhere(r, places.next(r).why());
+    }
+  }
+
+  /** Ends the placement of a typed VM. It gets no node if it must stop, or is left alone. */
+  void assign(Resource vm, @Nullable Node node) {
+    if (!settlesWithoutChoice(vm)) {
+      run(vm, places.of(vm).becomes(Role.STOPPED) ? null : node);
+    }
+    places.of(vm).provisional = false;
   }
 
   private @Nullable Node placeBundle(Resource bundle) {
@@ -166,13 +227,7 @@ public final class Placer {
   }
 
   private @Nullable Node placePrimitive(Resource r, @Nullable Node preferred) {
-    for (Colocation c : Colocations.of(places, r)) {
-      follow(r, c);
-    }
-    merger.addDependents(r, false);
-    if (places.of(r).becomes(Role.STOPPED)) {
-      banEverywhere(r, places.next(r).why());
-    }
+    followAllExcept(r, List.of());
     Node wanted = preferred;
     if (places.facts.options.strategy() != PlacementStrategy.DEFAULT) {
       Node roomiest = CapacityBans.banWhereTooMuch(places, r);
@@ -222,6 +277,18 @@ public final class Placer {
   }
 
   private void choose(Resource r, @Nullable Node preferred) {
+    if (!settlesWithoutChoice(r)) {
+      Node best = arrives(places, r) ? r.partialTarget : best(r, preferred);
+      boolean usable =
+          best != null
+              && places.score(r, best) >= 0
+              && (best.availableFor(r) || best.kind == Node.Kind.GUEST);
+      run(r, usable ? best : null);
+    }
+  }
+
+  /** Handles a resource whose node is not a matter of choice, and returns whether it is one. */
+  private boolean settlesWithoutChoice(Resource r) {
     if (!r.managed) {
       places.of(r).setNextRole(r.role, leftAlone(r));
       if (r.orphan && r.cloneOf().isPresent()) {
@@ -233,25 +300,24 @@ public final class Placer {
       if (target != null && target != r.current()) {
         places.room(target).take(r.utilization);
       }
-      return;
+      return true;
     }
     if (places.facts.options.stopAll()) {
       String why = "stop-all-resources is set";
       places.of(r).setNextRole(Role.STOPPED, Reason.of("stop-all-resources", why));
-      return;
+      return true;
     }
-    Node best = arrives(places, r) ? r.partialTarget : best(r, preferred);
-    if (best == null
-        || places.score(r, best) < 0
-        || !(best.availableFor(r) || best.kind == Node.Kind.GUEST)) {
-      if (!places.of(r).becomes(Role.STOPPED)) {
-        places
-            .of(r)
-            .setNextRole(Role.STOPPED, Reason.of("no-node", r.label() + " cannot run on any node"));
-      }
-      return;
+    return false;
+  }
+
+  private void run(Resource r, @Nullable Node node) {
+    if (node != null) {
+      give(places, r, node);
+    } else if (!places.of(r).becomes(Role.STOPPED)) {
+      places
+          .of(r)
+          .setNextRole(Role.STOPPED, Reason.of("no-node", r.label() + " cannot run on any node"));
     }
-    give(places, r, best);
   }
 
   /**
@@ -259,7 +325,7 @@ public final class Placer {
    * resource can then migrate again. Aborting would require a restart, which is what Pacemaker
    * does.
    */
-  private static boolean arrives(Placements places, Resource r) {
+  static boolean arrives(Placements places, Resource r) {
     Node target = r.partialTarget;
     return target != null
         && !HistoryReader.isPacemakers(target.attributes)

@@ -17,6 +17,7 @@ import ha.policy.facts.Scores;
 import ha.policy.options.OptionValues;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the instances of a promotable clone to promote. */
@@ -66,12 +68,41 @@ final class Promotion {
     }
   }
 
-  /** After placement: promotes the best instances. */
-  void choose(Resource clone) {
+  /**
+   * After placement: the nodes on which the clone could be promoted, with their scores.
+   *
+   * @param own the clone's scores without the preferences of its dependents
+   * @param undecided the resources whose colocations do not count
+   */
+  Map<Node, Integer> candidates(Resource clone, Scores own, Predicate<Resource> undecided) {
+    clone.children.forEach(instance -> judge(instance, undecided));
+    Scores wanted = wanted(clone, own, undecided);
+    Map<Node, Integer> candidates = new HashMap<>();
     for (Resource instance : clone.children) {
-      judge(instance);
+      Node node = places.placeOf(instance);
+      boolean taken =
+          !places.handovers.carriesVm(clone, instance)
+              && !isFixed(instance)
+              && clone.children.stream().anyMatch(this::isFixed);
+      int[] promotedOn = new int[places.facts.nodes.size()];
+      if (node != null && refusal(clone, instance, wanted, taken ? 1 : 0, promotedOn).isEmpty()) {
+        candidates.put(node, Math.max(0, wanted.get(node.index)));
+      }
     }
-    Scores wanted = wanted(clone);
+    return candidates;
+  }
+
+  /**
+   * After placement: promotes the best instances.
+   *
+   * @param vmNode the node of the typed VMs that use the clone, which is one of its candidates
+   */
+  void choose(Resource clone, @Nullable Node vmNode) {
+    clone.children.forEach(instance -> judge(instance, _ -> false));
+    Scores wanted = wanted(clone, places.scores(clone), _ -> false);
+    if (vmNode != null) {
+      wanted.set(vmNode.index, Math.max(0, wanted.get(vmNode.index)));
+    }
     for (Node node : places.facts.nodes) {
       if (places.allows(clone, node)) { // affects resources colocated with the clone
         places.scores(clone).set(node.index, wanted.get(node.index));
@@ -81,7 +112,10 @@ final class Promotion {
     List<Resource> order = new ArrayList<>(clone.children);
     order.sort(new PromotionComparator(places, clone, rank));
     Node arrival = places.handovers.arrivingAt(clone);
-    if (arrival != null) {
+    if (vmNode != null) {
+      order.sort(Comparator.comparing(instance -> places.placeOf(instance) != vmNode));
+      order.sort(Comparator.comparing(instance -> !isFixed(instance)));
+    } else if (arrival != null) {
       order.sort(Comparator.comparing(instance -> places.placeOf(instance) != arrival));
     }
     // These are promoted regardless of the limit, so they must be counted first.
@@ -100,7 +134,7 @@ final class Promotion {
         }
         promoted++;
         unmanaged += instance.managed ? 0 : 1;
-        setRole(instance, Role.PROMOTED, whyPromoted(instance, node));
+        setRole(instance, Role.PROMOTED, whyPromoted(instance, node, node == vmNode));
       } else if (places.placeOf(instance) != null) {
         setRole(instance, Role.UNPROMOTED, refusal.get());
       }
@@ -122,7 +156,7 @@ final class Promotion {
   }
 
   /** Computes the promotion priority of an instance on its assigned node. */
-  private void judge(Resource instance) {
+  private void judge(Resource instance, Predicate<Resource> undecided) {
     Place place = places.of(instance);
     Node node = places.placeOf(instance);
     if (node == null) {
@@ -154,7 +188,7 @@ final class Promotion {
       }
     }
     for (Colocation c : Colocations.of(places, instance)) {
-      if (c.dependentRole().isPresent()) {
+      if (c.dependentRole().isPresent() && !undecided.test(c.primary())) {
         Resource first = instance.isPrimitive() ? instance : instance.children.getFirst();
         Optional<Reason> alone = colocation.withoutPartner(first, c);
         if (alone.isPresent()) {
@@ -185,8 +219,8 @@ final class Promotion {
   }
 
   /** Each node's score for promotion, including the preferences of colocated resources. */
-  private Scores wanted(Resource clone) {
-    Scores table = places.scores(clone).workingCopy();
+  private Scores wanted(Resource clone, Scores own, Predicate<Resource> undecided) {
+    Scores table = own.workingCopy();
     for (Resource instance : clone.children) {
       Node node = places.placeOf(instance);
       if (node != null && places.of(instance).promotionPriority >= 0) {
@@ -195,12 +229,14 @@ final class Promotion {
       }
     }
     for (Colocation c : Colocations.of(places, clone)) {
-      if (c.ofPromoted()) {
+      if (c.ofPromoted() && !undecided.test(c.primary())) {
         table = merger.add(c.primary(), table, c, 1, false, !c.mandatory(), false);
       }
     }
     for (Colocation c : Colocations.dependingOn(places, clone)) {
-      if (c.primaryRole().equals(Optional.of(Role.PROMOTED)) && c.influences()) {
+      if (c.primaryRole().equals(Optional.of(Role.PROMOTED))
+          && c.influences()
+          && !undecided.test(c.dependent())) {
         table = merger.add(c.dependent(), table, c, 1, true, true, false);
       }
     }
@@ -212,18 +248,22 @@ final class Promotion {
     Map<Resource, Integer> rank = new LinkedHashMap<>();
     for (Resource instance : clone.children) {
       Node node = places.placeOf(instance);
-      boolean fixed =
-          (places.plannedRole(instance) == Role.PROMOTED || instance.currentRole() == Role.PROMOTED)
-              && instance.primitives().stream().noneMatch(p -> p.managed);
       rank.put(
           instance,
-          fixed
+          isFixed(instance)
               ? Scores.INFINITY
               : node == null || places.of(instance).promotionPriority < 0
                   ? places.of(instance).promotionPriority
                   : wanted.get(node.index));
     }
     return rank;
+  }
+
+  /** Whether the instance is promoted, and the cluster may not change that. */
+  private boolean isFixed(Resource instance) {
+    return (places.plannedRole(instance) == Role.PROMOTED
+            || instance.currentRole() == Role.PROMOTED)
+        && instance.primitives().stream().noneMatch(p -> p.managed);
   }
 
   /** Why the instance cannot be promoted; empty if it can. */
@@ -352,7 +392,7 @@ final class Promotion {
         .orElse(instance.id.value());
   }
 
-  private Reason whyPromoted(Resource instance, @Nullable Node node) {
+  private Reason whyPromoted(Resource instance, @Nullable Node node, boolean forVm) {
     Place place = places.of(instance);
     boolean ordered =
         place.promotedLocations.stream()
@@ -361,7 +401,7 @@ final class Promotion {
     return reason(
         ordered
             ? "an administrator requested a move of the promoted role"
-            : instance.label() + " has the best promotion score",
+            : forVm ? "its VM runs on " + node : instance.label() + " has the best promotion score",
         place.promotionPriority);
   }
 

@@ -8,6 +8,7 @@ import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.PlacementMode;
 import ha.model.plan.Plan;
 import ha.model.snapshot.Snapshot;
 import ha.model.vm.VmOperation;
@@ -56,7 +57,7 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
     Definitions overlaid =
         StorageGuard.apply(
             UnfinishedVms.apply(
-                EffectiveConfig.apply(definitions, orders, at),
+                EffectiveConfig.apply(PlacementMode.of(record).addTo(definitions), orders, at),
                 record,
                 members.values().stream().flatMap(member -> member.history().active().stream())),
             record,
