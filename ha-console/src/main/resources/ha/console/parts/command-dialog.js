@@ -80,7 +80,11 @@ function Form({ command, status, onAccepted }) {
       { "aria-live": "polite", tabIndex: 0, role: "group", "aria-label": "Effect" },
       answered(preview, effect),
     ),
-    field(name ? "Reason, for the history" : "Reason, for the history (optional)", reason, setReason),
+    field(
+      name ? "Reason, for the history" : "Reason, for the history (optional)",
+      reason,
+      setReason,
+    ),
     command.expires && el("div.field", "Expires after", choice("Expires after", ENDS, end, setEnd)),
     name && field(["Type ", el("strong", name), " to confirm"], typed, setTyped),
     el(
@@ -98,11 +102,7 @@ function Form({ command, status, onAccepted }) {
     el(
       "div.buttons",
       closeButton("Cancel"),
-      el(
-        "button.primary",
-        { class: name && "grave", disabled: !ready, onClick },
-        command.title,
-      ),
+      el("button.primary", { class: name && "grave", disabled: !ready, onClick }, command.title),
     ),
   );
 }
