@@ -15,10 +15,8 @@ import ha.policy.facts.RemoteStatus;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +28,8 @@ public final class Placer {
   private final ClonePlacer clones;
   private final Promotion promotion;
 
-  /** The volumes whose promotion waits for the placement of their VMs. */
-  private final Set<Resource> following = new HashSet<>();
+  /** The volumes whose promotion waits for their VMs, with their own scores. */
+  private final Map<Resource, Scores> following = new HashMap<>();
 
   private Placer(Placements places) {
     this.places = places;
@@ -132,8 +130,8 @@ public final class Placer {
     distribute(clone);
     KeepInstancesInPlace.keep(places, clone);
     places.of(clone).provisional = false;
-    if (clone.promotable && !following.contains(clone)) {
-      promotion.choose(clone, null);
+    if (clone.promotable && !following.containsKey(clone)) {
+      promotion.choose(clone, places.scores(clone), _ -> false, null);
     }
     return null;
   }
@@ -141,23 +139,22 @@ public final class Placer {
   /** Places the replicas, and returns the nodes on which each volume could be promoted. */
   Map<Resource, Map<Node, Integer>> placeReplicas(
       List<Resource> volumes, Predicate<Resource> isVm) {
-    following.addAll(volumes);
-    Map<Resource, Scores> own = new HashMap<>();
-    volumes.forEach(volume -> own.put(volume, places.scores(volume).workingCopy()));
+    volumes.forEach(volume -> following.put(volume, places.scores(volume).workingCopy()));
     Map<Resource, Map<Node, Integer>> promotable = new HashMap<>();
     for (Resource volume : volumes) {
       place(volume, null);
-      Scores scores = own.getOrDefault(volume, places.scores(volume));
-      promotable.put(volume, promotion.candidates(volume, scores, isVm.or(following::contains)));
+      Scores scores = following.getOrDefault(volume, places.scores(volume));
+      promotable.put(volume, promotion.candidates(volume, scores, isVm.or(following::containsKey)));
     }
     return promotable;
   }
 
   /** Promotes the volume on the node of its VMs, after the volumes that it depends on. */
-  void promote(Resource volume, Map<Resource, Node> nodes) {
-    if (following.remove(volume)) {
-      places.of(volume).colocatedWith.forEach(c -> promote(c.primary(), nodes));
-      promotion.choose(volume, nodes.get(volume));
+  void promote(Resource volume, Map<Resource, Node> nodes, Predicate<Resource> isVm) {
+    Scores own = following.remove(volume);
+    if (own != null) {
+      places.of(volume).colocatedWith.forEach(c -> promote(c.primary(), nodes, isVm));
+      promotion.choose(volume, own, isVm, nodes.get(volume));
     }
   }
 

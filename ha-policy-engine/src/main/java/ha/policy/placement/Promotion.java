@@ -72,11 +72,11 @@ final class Promotion {
    * After placement: the nodes on which the clone could be promoted, with their scores.
    *
    * @param own the clone's scores without the preferences of its dependents
-   * @param undecided the resources whose colocations do not count
+   * @param ignored the resources whose colocations do not count
    */
-  Map<Node, Integer> candidates(Resource clone, Scores own, Predicate<Resource> undecided) {
-    clone.children.forEach(instance -> judge(instance, undecided));
-    Scores wanted = wanted(clone, own, undecided);
+  Map<Node, Integer> candidates(Resource clone, Scores own, Predicate<Resource> ignored) {
+    clone.children.forEach(instance -> judge(instance, ignored));
+    Scores wanted = wanted(clone, own, ignored);
     Map<Node, Integer> candidates = new HashMap<>();
     for (Resource instance : clone.children) {
       Node node = places.placeOf(instance);
@@ -95,14 +95,13 @@ final class Promotion {
   /**
    * After placement: promotes the best instances.
    *
-   * @param vmNode the node of the typed VMs that use the clone, which is one of its candidates
+   * @param own the clone's scores
+   * @param ignored the resources whose colocations do not count
+   * @param vmNode the node of the typed VMs that use the clone
    */
-  void choose(Resource clone, @Nullable Node vmNode) {
-    clone.children.forEach(instance -> judge(instance, _ -> false));
-    Scores wanted = wanted(clone, places.scores(clone), _ -> false);
-    if (vmNode != null) {
-      wanted.set(vmNode.index, Math.max(0, wanted.get(vmNode.index)));
-    }
+  void choose(Resource clone, Scores own, Predicate<Resource> ignored, @Nullable Node vmNode) {
+    clone.children.forEach(instance -> judge(instance, ignored));
+    Scores wanted = wanted(clone, own, ignored);
     for (Node node : places.facts.nodes) {
       if (places.allows(clone, node)) { // affects resources colocated with the clone
         places.scores(clone).set(node.index, wanted.get(node.index));
@@ -156,7 +155,7 @@ final class Promotion {
   }
 
   /** Computes the promotion priority of an instance on its assigned node. */
-  private void judge(Resource instance, Predicate<Resource> undecided) {
+  private void judge(Resource instance, Predicate<Resource> ignored) {
     Place place = places.of(instance);
     Node node = places.placeOf(instance);
     if (node == null) {
@@ -188,7 +187,7 @@ final class Promotion {
       }
     }
     for (Colocation c : Colocations.of(places, instance)) {
-      if (c.dependentRole().isPresent() && !undecided.test(c.primary())) {
+      if (c.dependentRole().isPresent() && !ignored.test(c.primary())) {
         Resource first = instance.isPrimitive() ? instance : instance.children.getFirst();
         Optional<Reason> alone = colocation.withoutPartner(first, c);
         if (alone.isPresent()) {
@@ -219,7 +218,7 @@ final class Promotion {
   }
 
   /** Each node's score for promotion, including the preferences of colocated resources. */
-  private Scores wanted(Resource clone, Scores own, Predicate<Resource> undecided) {
+  private Scores wanted(Resource clone, Scores own, Predicate<Resource> ignored) {
     Scores table = own.workingCopy();
     for (Resource instance : clone.children) {
       Node node = places.placeOf(instance);
@@ -229,14 +228,14 @@ final class Promotion {
       }
     }
     for (Colocation c : Colocations.of(places, clone)) {
-      if (c.ofPromoted() && !undecided.test(c.primary())) {
+      if (c.ofPromoted() && !ignored.test(c.primary())) {
         table = merger.add(c.primary(), table, c, 1, false, !c.mandatory(), false);
       }
     }
     for (Colocation c : Colocations.dependingOn(places, clone)) {
       if (c.primaryRole().equals(Optional.of(Role.PROMOTED))
           && c.influences()
-          && !undecided.test(c.dependent())) {
+          && !ignored.test(c.dependent())) {
         table = merger.add(c.dependent(), table, c, 1, true, true, false);
       }
     }

@@ -19,6 +19,7 @@ import ha.policy.vms.VmProblem.Step;
 import ha.policy.vms.VmProblem.Vm;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ final class VmPlacement {
   private final Map<Resource, VmChoices> choices = new LinkedHashMap<>();
 
   private final Map<Resource, Choice> decided = new HashMap<>();
+  private final Set<Resource> displaced = new HashSet<>();
   private VmPlan plan;
 
   VmPlacement(Placements places, Placer placer, VmHints hints) {
@@ -93,7 +95,7 @@ final class VmPlacement {
         own.state.volumes().forEach(volume -> promoted.put(volume, node));
       }
     }
-    volumes.forEach(volume -> placer.promote(volume, promoted));
+    volumes.forEach(volume -> placer.promote(volume, promoted, structure::isVm));
     return found;
   }
 
@@ -208,7 +210,8 @@ final class VmPlacement {
     Resource vm = own.state.vm();
     Node node =
         choice.runs() && !own.waitsForReplicas ? places.facts.nodes.get(choice.server()) : null;
-    if (isDisplaced(own, choice)) {
+    if (vm.managed && own.isResident() && choice.claim() == Claim.STOPPED) {
+      displaced.add(vm);
       Reason why = displacedBy(vm, found);
       places.of(vm).leaves = why;
       if (node == null) {
@@ -218,10 +221,6 @@ final class VmPlacement {
     places.of(vm).cold = choice.step() == Step.START;
     placer.assign(vm, node);
     return places.assigned(vm);
-  }
-
-  private static boolean isDisplaced(VmChoices own, Choice choice) {
-    return own.state.vm().managed && own.isResident() && choice.claim() == Claim.STOPPED;
   }
 
   private Reason displacedBy(Resource vm, VmPlan found) {
@@ -236,18 +235,17 @@ final class VmPlacement {
 
   VmSteps steps() {
     List<VmStep> steps = new ArrayList<>();
-    boolean contested = false;
+    boolean contested = !displaced.isEmpty();
     for (Resource vm : structure.vms) {
       int index = rules.of(vm);
       VmState state = state(vm);
       VmChoices own = choices.get(vm);
       Choice choice = plan.of(index);
-      boolean displaced = own != null && isDisplaced(own, choice);
+
       Step step = own != null && own.waitsForReplicas ? Step.OFF : choice.step();
       Node source = plan.leaves(index) ? state.source() : null;
-      steps.add(new VmStep(vm, state.volumes(), step, source, displaced));
-      contested |=
-          displaced || (!choice.runs() && plan.problem().vms().get(index).choices().size() > 1);
+      steps.add(new VmStep(vm, state.volumes(), step, source, displaced.contains(vm)));
+      contested |= !choice.runs() && plan.problem().vms().get(index).choices().size() > 1;
     }
     List<VmSteps.Wait> waits =
         plan.waits().stream()

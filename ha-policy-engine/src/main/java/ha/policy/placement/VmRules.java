@@ -11,12 +11,11 @@ import ha.policy.vms.VmProblem.Rule;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Translates the constraints between typed VMs into the rules of the search, and back. */
 final class VmRules {
@@ -28,18 +27,17 @@ final class VmRules {
 
   private final Map<Rule, Colocation> colocations = new HashMap<>();
   private final Map<Rule, Need> needs = new LinkedHashMap<>();
-  private final Set<Resource> followers = new LinkedHashSet<>();
+
+  /** The VMs that each VM must run with, including itself. */
+  private final Map<Resource, List<Resource>> groups = new HashMap<>();
 
   VmRules(VmStructure structure) {
     this.structure = structure;
     structure.vms.forEach(vm -> index.put(vm, index.size()));
-    Map<String, Set<Resource>> groups = new HashMap<>();
+
     for (Colocation c : structure.rules) {
       if (c.mandatory()) {
-        // A chain of pairs would come apart at a member that is off.
-        Set<Resource> group = groups.computeIfAbsent(c.id(), _ -> new LinkedHashSet<>());
-        join(group, c.primary(), c);
-        join(group, c.dependent(), c);
+        join(c);
       } else if (c.score() <= -Scores.INFINITY) {
         add(new Rule(Bond.APART, of(c.dependent()), of(c.primary()), 0), c);
       } else {
@@ -56,11 +54,14 @@ final class VmRules {
     structure.needs.forEach(n -> needs.put(new Rule(Bond.NEEDS, of(n.vm()), of(n.first()), 0), n));
   }
 
-  private void join(Set<Resource> group, Resource vm, Colocation c) {
-    if (!group.contains(vm)) {
-      group.forEach(other -> add(new Rule(Bond.TOGETHER, of(vm), of(other), 0), c));
-      group.add(vm);
-      followers.add(vm);
+  /** Binds all members of both groups, because a chain would come apart at a VM that is off. */
+  private void join(Colocation c) {
+    List<Resource> some = groups.getOrDefault(c.dependent(), List.of(c.dependent()));
+    List<Resource> others = groups.getOrDefault(c.primary(), List.of(c.primary()));
+    if (!some.contains(c.primary())) {
+      some.forEach(a -> others.forEach(b -> add(new Rule(Bond.TOGETHER, of(a), of(b), 0), c)));
+      List<Resource> all = Stream.concat(some.stream(), others.stream()).toList();
+      all.forEach(vm -> groups.put(vm, all));
     }
   }
 
@@ -76,7 +77,7 @@ final class VmRules {
 
   /** Whether a {@code together} rule names the VM. */
   boolean follows(Resource vm) {
-    return followers.contains(vm);
+    return groups.containsKey(vm);
   }
 
   /**

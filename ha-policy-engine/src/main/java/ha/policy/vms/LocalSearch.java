@@ -97,6 +97,7 @@ final class LocalSearch {
   private boolean completes(int first) {
     while (true) {
       long[] broken = current.cost();
+      boolean legal = current.isLegal();
       boolean improved = false;
       Change cheapest = null;
       long[] cheapestCost = broken;
@@ -106,7 +107,9 @@ final class LocalSearch {
         for (Choice choice : current.choicesOf(vm)) {
           current.set(vm, choice);
           improved |= best.offer();
-          if (helps(vm, broken) && (cheapest == null || current.isCheaperThan(cheapestCost))) {
+          if (!choice.equals(before)
+              && helps(vm, broken, legal)
+              && (cheapest == null || current.isCheaperThan(cheapestCost))) {
             cheapest = new Change(vm, choice);
             cheapestCost = current.cost();
           }
@@ -121,7 +124,7 @@ final class LocalSearch {
   }
 
   /** A VM that follows a partner helps, although it may leave its own next partner behind. */
-  private boolean helps(int vm, long[] broken) {
+  private boolean helps(int vm, long[] broken, boolean wasLegal) {
     if (current.isLegal() || !best.isBeaten()) {
       return false;
     }
@@ -131,11 +134,10 @@ final class LocalSearch {
       follows |=
           rule.bond() == VmProblem.Bond.TOGETHER
               && changed.get(partner)
-              && current.of(partner).enters()
-              && current.of(partner).server() == current.of(vm).server()
-              && current.of(vm).enters();
+              && current.of(vm).runs()
+              && current.of(partner).server() == current.of(vm).server();
     }
-    return follows || current.breaksLessThan(broken);
+    return wasLegal || follows || current.breaksLessThan(broken);
   }
 
   /** The partners of the changed VMs, the VMs on a full server, and those to swap a start with. */
