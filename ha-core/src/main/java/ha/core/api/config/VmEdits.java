@@ -121,7 +121,8 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<String> risks) {
                     downtime.add(new PlanSummary.Downtime(name, Duration.ZERO));
                   }
                 }));
-    return new PlanSummary(steps, downtime, plan.risks(), plan.failures(), plan.warnings())
+    return new PlanSummary(
+            steps, downtime, plan.risks(), plan.failures(), plan.warnings(), plan.leftOff())
         .with(risks);
   }
 
