@@ -47,8 +47,9 @@ final class BruteForce {
             .toArray();
     to = new int[guests.size()];
     kept = new boolean[guests.size()];
+    links = transitive(site.links);
     ends =
-        site.links.stream()
+        links.stream()
             .map(l ->
                 new int[] {guests.indexOf(site.vm(l.first())), guests.indexOf(site.vm(l.second()))})
             .toArray(int[][]::new);
