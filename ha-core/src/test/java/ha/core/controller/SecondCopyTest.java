@@ -30,15 +30,19 @@ final class SecondCopyTest {
   private ConnectedControllers cluster = cluster("stickiness: 100");
 
   private static ConnectedControllers cluster(String options) {
+    return cluster(options, "");
+  }
+
+  private static ConnectedControllers cluster(String options, String operations) {
     String resources =
         """
         resources:
-          web: {agent: libvirt, with: {config: /etc/had/web.xml}, live-migration: true, %s, operations: {monitor: {interval: 10s}}}
+          web: {agent: libvirt, with: {config: /etc/had/web.xml}, live-migration: true, %s, operations: {monitor: {interval: 10s}%s}}
           app: {agent: dummy, prefers: {alice: 100}}
         constraints:
           - order: [web, app]
         """
-            .formatted(options);
+            .formatted(options, operations);
     ConnectedControllers cluster =
         new ConnectedControllers(Samples.yaml(List.of(ALICE, BOB), resources), List.of(ALICE, BOB));
     cluster.on(ALICE).add(WEB);
@@ -141,5 +145,25 @@ final class SecondCopyTest {
     assertThat(actions()).containsExactly("stop web on bob");
     assertThat(cluster.effects)
         .anyMatch(effect -> effect instanceof CoreEffect.Fence fence && fence.node().equals(BOB));
+  }
+
+  @Test
+  void aCopyIsStoppedAloneAfterAFailedMigration() {
+    cluster = cluster("stickiness: 100", ", migrate_to: {on-fail: stay}");
+    cluster.exits.put("migrate_to web on alice", 1);
+    var move =
+        new OperatorOverride.Move(WEB, Optional.of(ALICE), Optional.of(BOB), Optional.empty());
+    cluster.commit(new LedgerEntry.OverrideSet(cluster.wall(), move, "test", ""));
+    assertThat(actions()).contains("migrate_to web on alice").doesNotContain("stop web on alice");
+    cluster.story.clear();
+    cluster.effects.clear();
+
+    find(WEB, BOB);
+
+    assertThat(actions()).containsExactly("stop web on bob");
+    assertThat(cluster.effects.stream().filter(CoreEffect.RunAgent.class::isInstance))
+        .map(effect -> ((CoreEffect.RunAgent) effect).request().action())
+        .map(action -> action.operation() + " on " + action.node())
+        .containsSubsequence("monitor on alice", "stop on bob");
   }
 }

@@ -34,7 +34,7 @@ public final class SecondCopies {
     Set<ResourceId> migrating = new HashSet<>();
     for (Node node : facts.nodes) {
       for (OperationRecord op : node.history()) {
-        if (op.operation().equals("migrate_to")) {
+        if (mayHaveSent(op)) {
           migrating.add(op.resource());
         } else if (showsOriginal(op)) {
           originals.add(op.resource());
@@ -81,6 +81,12 @@ public final class SecondCopies {
       }
     }
     return found;
+  }
+
+  /** An agent reports a failed migration only while the source still has the VM. */
+  private static boolean mayHaveSent(OperationRecord op) {
+    return op.operation().equals("migrate_to")
+        && (op.status() != OperationRecord.Status.DONE || op.exitCode() == OcfExitCode.OK);
   }
 
   private static boolean showsOriginal(OperationRecord op) {
