@@ -6,7 +6,6 @@ import ha.agents.command.Signals;
 import ha.agents.drbd.DeviceHolders.DeviceHolder;
 import ha.host.drbd.DrbdState;
 import ha.model.MonoTime;
-import ha.model.definition.MigrationVolumes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a VM's volume away from other holders while DRBD refuses to demote it. The alternative is a
+ * Takes a volume away from other holders while DRBD refuses to demote it. The alternative is a
  * fence, which ends the same holders together with every other VM (safety rule S8). It never ends a
  * hypervisor, and only DRBD's state proves the demotion.
  */
@@ -38,8 +37,7 @@ final class ForcedRelease {
 
   /** Call this before each attempt. */
   void ifOverdue(DrbdState state) throws InterruptedException {
-    if (!call.environment().containsKey(MigrationVolumes.ENABLED)
-        || call.clock().now().before(next)) {
+    if (call.clock().now().before(next)) {
       return;
     }
     List<DeviceHolder> found = new ArrayList<>(holders.foreignProcesses());

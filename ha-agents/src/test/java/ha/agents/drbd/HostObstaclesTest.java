@@ -9,7 +9,6 @@ import ha.agents.Operation;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.model.MonoTime;
-import ha.model.definition.MigrationVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +40,7 @@ final class HostObstaclesTest {
             AgentSettings.of(system.resolve("run"), system.resolve("log")).with(new DrbdCluster()),
             system);
     calls.clock = () -> new MonoTime(elapsed.toNanos());
-    calls.withEnvironment(Map.of(MigrationVolumes.ENABLED, "true")).running(this::run);
+    calls.running(this::run);
   }
 
   @AfterEach
@@ -87,7 +86,7 @@ final class HostObstaclesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"DEMOTE", "STOP"})
-  void theHoldersOfAVmVolumeEndInsteadOfTheServer(Operation operation) throws Exception {
+  void theHoldersOfAVolumeEndInsteadOfTheServer(Operation operation) throws Exception {
     promoteAndMap();
     write("sys/block/loop2/loop/backing_file", "/dev/drbd0\n");
     write("sys/block/loop3/loop/backing_file", "/dev/drbd01.img\n");
@@ -106,15 +105,6 @@ final class HostObstaclesTest {
             "dmsetup remove --force -- mail-p1");
     assertThat(nbd.waitFor(Duration.ofSeconds(30))).isTrue();
     assertThat(List.of(guest, elsewhere)).allMatch(Process::isAlive);
-  }
-
-  @Test
-  void theHoldersOfOtherVolumesAreOnlyNamed() throws Exception {
-    calls.withEnvironment(Map.of());
-    promoteAndMap();
-
-    assertThat(agent.perform(calls.of(Operation.DEMOTE)).reason()).contains("/dev/mapper/mail-p1");
-    assertThat(others).isEmpty();
   }
 
   @Test
@@ -143,11 +133,19 @@ final class HostObstaclesTest {
             resource r0 {
               disk { c-fill-target 0s; }
               on alice {
-                volume 0 { device /dev/drbd0; disk /dev/ha/r0; disk { size 4096k; } }
-                volume 1 { device /dev/drbd1; disk /dev/ha/r0-data; }
+                volume 0 {
+                  device /dev/drbd0;
+                  disk /dev/ha/r0;
+                  disk { size 4096k; }
+                }
+                volume 1 {
+                  device /dev/drbd1;
+                  disk /dev/ha/r0-data;
+                }
               }
               on bob {
-                volume 0 { device /dev/drbd0; disk /dev/other/r0; }
+                device /dev/drbd0;
+                disk /dev/other/r0;
               }
             }
             """);
