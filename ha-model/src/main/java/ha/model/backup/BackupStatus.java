@@ -102,81 +102,38 @@ public record BackupStatus(
   }
 
   public BackupStatus completed(StoredBackup backup) {
-    return new BackupStatus(
-        subject,
-        repository,
-        since,
-        Optional.of(backup),
-        Optional.empty(),
-        test,
-        passedTest,
-        unprunedSince.or(() -> Optional.of(backup.at())),
-        untracked,
-        kept,
-        missing);
+    var copy = new StatusCopy(this);
+    copy.last = Optional.of(backup);
+    copy.failure = Optional.empty();
+    copy.unprunedSince = unprunedSince.or(() -> Optional.of(backup.at()));
+    return copy.build();
   }
 
   public BackupStatus withUntracked(Optional<UntrackedWrites> found) {
-    return new BackupStatus(
-        subject,
-        repository,
-        since,
-        last,
-        failure,
-        test,
-        passedTest,
-        unprunedSince,
-        found,
-        kept,
-        missing);
+    var copy = new StatusCopy(this);
+    copy.untracked = found;
+    return copy.build();
   }
 
   public BackupStatus withKept(List<KeptBackup> backups) {
-    return new BackupStatus(
-        subject,
-        repository,
-        since,
-        last,
-        failure,
-        test,
-        passedTest,
-        unprunedSince,
-        untracked,
-        backups,
-        missing);
+    var copy = new StatusCopy(this);
+    copy.kept = backups;
+    return copy.build();
   }
 
   /** Adds to an earlier loss. */
   public BackupStatus withMissing(Instant at, int backups) {
     MissingBackups all =
         new MissingBackups(at, backups + missing.map(MissingBackups::backups).orElse(0));
-    return new BackupStatus(
-        subject,
-        repository,
-        since,
-        last,
-        failure,
-        test,
-        passedTest,
-        unprunedSince,
-        untracked,
-        kept,
-        Optional.of(all));
+    var copy = new StatusCopy(this);
+    copy.missing = Optional.of(all);
+    return copy.build();
   }
 
   public BackupStatus renamed(BackupSubject next) {
-    return new BackupStatus(
-        next,
-        repository,
-        since,
-        last,
-        failure,
-        test,
-        passedTest,
-        unprunedSince,
-        untracked,
-        kept,
-        missing);
+    var copy = new StatusCopy(this);
+    copy.subject = next;
+    return copy.build();
   }
 
   /**
@@ -190,18 +147,10 @@ public record BackupStatus(
 
   /** After a prune job. {@code newest} is the newest backup that it has left. */
   public BackupStatus pruned(Optional<StoredBackup> newest) {
-    return new BackupStatus(
-        subject,
-        repository,
-        since,
-        newest,
-        failure,
-        test,
-        passedTest,
-        Optional.empty(),
-        untracked,
-        kept,
-        missing);
+    var copy = new StatusCopy(this);
+    copy.last = newest;
+    copy.unprunedSince = Optional.empty();
+    return copy.build();
   }
 
   public BackupStatus failed(
@@ -209,18 +158,9 @@ public record BackupStatus(
     int attempts = failure.map(BackupFailure::attempts).orElse(0) + 1;
     Optional<BackupFailure> next =
         Optional.of(new BackupFailure(at, job, cause, canceled, attempts, node));
-    return new BackupStatus(
-        subject,
-        repository,
-        since,
-        last,
-        next,
-        test,
-        passedTest,
-        unprunedSince,
-        untracked,
-        kept,
-        missing);
+    var copy = new StatusCopy(this);
+    copy.failure = next;
+    return copy.build();
   }
 
   /** False if the latest attempt was only canceled. */
@@ -234,34 +174,18 @@ public record BackupStatus(
   }
 
   public BackupStatus withoutFailure() {
-    return new BackupStatus(
-        subject,
-        repository,
-        since,
-        last,
-        Optional.empty(),
-        test,
-        passedTest,
-        unprunedSince,
-        untracked,
-        kept,
-        missing);
+    var copy = new StatusCopy(this);
+    copy.failure = Optional.empty();
+    return copy.build();
   }
 
   public BackupStatus tested(RestoreTestResult result) {
     Optional<RestoreTestResult> latest = Optional.of(result);
-    return new BackupStatus(
-        subject,
-        repository,
-        since,
-        last,
-        failure,
-        latest,
-        result.passed() ? latest : passedTest,
-        unprunedSince,
-        untracked,
-        kept,
-        missing.filter(_ -> !result.passed()));
+    var copy = new StatusCopy(this);
+    copy.test = latest;
+    copy.passedTest = result.passed() ? latest : passedTest;
+    copy.missing = missing.filter(_ -> !result.passed());
+    return copy.build();
   }
 
   /**
@@ -269,18 +193,13 @@ public record BackupStatus(
    * result, because the current clock may be the wrong one.
    */
   public BackupStatus asOf(Instant now) {
-    return new BackupStatus(
-        subject,
-        repository,
-        WallClock.isInFuture(since, now) ? Instant.EPOCH : since,
-        last.filter(backup -> !WallClock.isInFuture(backup.at(), now)),
-        failure.filter(failed -> !WallClock.isInFuture(failed.at(), now)),
-        test,
-        passedTest,
-        unprunedSince.map(time -> WallClock.isInFuture(time, now) ? Instant.EPOCH : time),
-        untracked,
-        kept,
-        missing);
+    var copy = new StatusCopy(this);
+    copy.since = WallClock.isInFuture(since, now) ? Instant.EPOCH : since;
+    copy.last = last.filter(backup -> !WallClock.isInFuture(backup.at(), now));
+    copy.failure = failure.filter(failed -> !WallClock.isInFuture(failed.at(), now));
+    copy.unprunedSince =
+        unprunedSince.map(time -> WallClock.isInFuture(time, now) ? Instant.EPOCH : time);
+    return copy.build();
   }
 
   /** The node that a retry avoids, because it may lack restic or the mount. */
@@ -324,5 +243,49 @@ public record BackupStatus(
   private Optional<Instant> scheduledAfter(
       Instant after, BackupSettings settings, CronTimes times) {
     return settings.scheduleOf(subject).flatMap(cron -> times.next(cron, settings.zone(), after));
+  }
+
+  /** Lets a method name only the components that it changes. */
+  private static final class StatusCopy {
+    BackupSubject subject;
+    final RepositoryAddress repository;
+    Instant since;
+    Optional<StoredBackup> last;
+    Optional<BackupFailure> failure;
+    Optional<RestoreTestResult> test;
+    Optional<RestoreTestResult> passedTest;
+    Optional<Instant> unprunedSince;
+    Optional<UntrackedWrites> untracked;
+    List<KeptBackup> kept;
+    Optional<MissingBackups> missing;
+
+    StatusCopy(BackupStatus original) {
+      subject = original.subject;
+      repository = original.repository;
+      since = original.since;
+      last = original.last;
+      failure = original.failure;
+      test = original.test;
+      passedTest = original.passedTest;
+      unprunedSince = original.unprunedSince;
+      untracked = original.untracked;
+      kept = original.kept;
+      missing = original.missing;
+    }
+
+    BackupStatus build() {
+      return new BackupStatus(
+          subject,
+          repository,
+          since,
+          last,
+          failure,
+          test,
+          passedTest,
+          unprunedSince,
+          untracked,
+          kept,
+          missing);
+    }
   }
 }
