@@ -15,6 +15,9 @@ public final class NftDriver {
 
   private static final String TABLE = "inet had";
 
+  /** libxl lets QEMU take the first free one of the displays 0 to 99. */
+  private static final String SCREENS = "5900-5999";
+
   private NftDriver() {}
 
   /** Fails if the table does not exist. */
@@ -23,13 +26,24 @@ public final class NftDriver {
   }
 
   /**
-   * Replaces the table in one transaction, or deletes it if there are no ports. Only the first
+   * Replaces the table in one transaction, or deletes it if it has nothing to guard. Only the first
    * packet of a connection is examined, so no rule can cut an established one.
+   *
+   * @param screens whether only root may connect to this host's VNC ports
    */
-  public static List<String> replaceTable(List<GuardedPort> ports) {
+  public static List<String> replaceTable(List<GuardedPort> ports, boolean screens) {
     List<String> commands = new ArrayList<>(List.of("add table " + TABLE, "delete table " + TABLE));
-    if (!ports.isEmpty()) {
+    if (screens || !ports.isEmpty()) {
       commands.add("add table " + TABLE);
+    }
+    if (screens) {
+      // Only an outgoing packet has the owner of its socket.
+      commands.add("add chain " + TABLE + " output { type filter hook output priority 0; }");
+      commands.add(
+          "add rule %s output oif lo tcp dport %s tcp flags & (syn | ack) == syn meta skuid != 0 drop"
+              .formatted(TABLE, SCREENS));
+    }
+    if (!ports.isEmpty()) {
       commands.add("add chain " + TABLE + " input { type filter hook input priority 0; }");
       commands.add(rule("meta l4proto != tcp accept"));
       commands.add(rule("tcp flags & (syn | ack) != syn accept"));

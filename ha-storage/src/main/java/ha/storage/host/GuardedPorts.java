@@ -8,6 +8,7 @@ import ha.host.nft.GuardedPort;
 import ha.host.schedule.CoreSnapshot;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.definition.DrbdVolumes;
 import ha.model.definition.MigrationSettings;
 import ha.model.ledger.ClusterRecord;
 import ha.model.vm.PrivateNetwork;
@@ -48,6 +49,21 @@ record GuardedPorts(NodeName self, StorageHost host, CoreSnapshot state) {
       ports.addAll(ocfs2(host.read(Ocfs2Files.CLUSTER_CONF).orElse("")));
     }
     return ports;
+  }
+
+  /** The screens of Xen guests are on local TCP ports, and have no password. */
+  boolean hasScreens() throws IOException, InterruptedException {
+    return definitions().servers().contains(self)
+        && definitions().vmResources().findAny().isPresent()
+        && host.read("/sys/hypervisor/type").map(String::strip).equals(Optional.of("xen"))
+        && host.read("/proc/xen/capabilities").orElse("").contains("control_d");
+  }
+
+  /** False if no node has a port to guard. */
+  static boolean mayExistIn(Definitions definitions) {
+    return definitions.vmResources().findAny().isPresent()
+        || definitions.primitives().stream().anyMatch(DrbdVolumes::isOne)
+        || VolumeResources.ocfs2Stack(definitions).isPresent();
   }
 
   /** The DRBD resources that the cluster runs on this node, but has not created. */

@@ -17,9 +17,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Keeps the storage and migration ports closed on all interfaces except that of their link. The
- * rules stay when the daemon exits, because the replicas may continue. They are compared with the
- * kernel's every minute, because the reload of a firewall can delete them.
+ * Keeps the storage and migration ports closed on all interfaces except that of their link, and the
+ * screens of Xen guests closed to other users than root. The rules stay when the daemon exits,
+ * because the replicas may continue. They are compared with the kernel's every minute, because the
+ * reload of a firewall can delete them.
  */
 public final class PortFilter {
   private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
@@ -34,12 +35,23 @@ public final class PortFilter {
   private final DaemonTasks tasks;
   private final Consumer<Optional<String>> report;
   private volatile MonoTime nextPass;
+  private volatile TableRules attempted = TableRules.NONE;
+
+  /** The first revision in which this daemon has seen a resource with a port. */
+  private volatile long usedSince = Long.MAX_VALUE;
+
+  private record TableRules(List<GuardedPort> ports, boolean screens) {
+    static final TableRules NONE = new TableRules(List.of(), false);
+
+    boolean exist() {
+      return screens || !ports.isEmpty();
+    }
+  }
 
   // Used by one pass at a time.
   private MonoTime nextCheck;
   private Set<String> manualNames = Set.of();
   private List<GuardedPort> manual = List.of();
-  private List<GuardedPort> attempted = List.of();
 
   /** The table as nft has printed it after the last change; empty if that change has failed. */
   private Optional<String> listing = Optional.empty();
@@ -58,13 +70,29 @@ public final class PortFilter {
 
   /** The task needs no quorum, so that the rules exist before the first replica starts. */
   public void schedule() {
+    tasks.onChange(this::noteUse);
     PeriodicTask task =
-        tasks.repeatWhile("port-filter", MAX_INTERVAL, Urgency.URGENT, _ -> true, this::run);
+        tasks.repeatWhile("port-filter", MAX_INTERVAL, Urgency.URGENT, this::isNeeded, this::run);
     tasks.onChange((before, after) -> {
-      if (!after.record().position().equals(before.record().position())) {
+      if (isNeeded(after) && !after.record().position().equals(before.record().position())) {
         task.runAfter(nextPass.since(tasks.now()));
       }
     });
+  }
+
+  /** The configuration is searched once for each revision, because this runs on the core thread. */
+  private void noteUse(CoreSnapshot before, CoreSnapshot after) {
+    if (after.revision() < usedSince
+        && (before.revision() != after.revision() || before.definitions().isEmpty())
+        && after.definitions().filter(GuardedPorts::mayExistIn).isPresent()) {
+      usedSince = after.revision();
+    }
+  }
+
+  private boolean isNeeded(CoreSnapshot state) {
+    return state.revision() >= usedSince
+        || !state.record().volumes().isEmpty()
+        || attempted.exist();
   }
 
   private void run(CoreSnapshot state) throws InterruptedException {
@@ -74,8 +102,9 @@ public final class PortFilter {
       nextCheck = tasks.now().plus(RECHECK);
     }
     try {
-      List<GuardedPort> wanted = wanted(new GuardedPorts(self, host, state), due);
-      if (!wanted.equals(attempted) || (due && !wanted.isEmpty() && !isIntact())) {
+      var ports = new GuardedPorts(self, host, state);
+      var wanted = new TableRules(wanted(ports, due), ports.hasScreens());
+      if (!wanted.equals(attempted) || (due && wanted.exist() && !isIntact())) {
         apply(wanted);
       } else if (due) {
         report.accept(Optional.empty());
@@ -99,7 +128,7 @@ public final class PortFilter {
     List<GuardedPort> wanted = new ArrayList<>(ports.configured());
     wanted.addAll(manual);
     // A port without a carrier can lose its address, so existing rules stay without it.
-    return !attempted.isEmpty() || isAnyLocal(wanted) ? wanted : List.of();
+    return !attempted.ports().isEmpty() || isAnyLocal(wanted) ? wanted : List.of();
   }
 
   private boolean isAnyLocal(List<GuardedPort> ports) throws IOException {
@@ -119,11 +148,11 @@ public final class PortFilter {
     }
   }
 
-  private void apply(List<GuardedPort> wanted) throws IOException, InterruptedException {
+  private void apply(TableRules wanted) throws IOException, InterruptedException {
     attempted = wanted;
     listing = Optional.empty();
-    tools.run(NftDriver.replaceTable(wanted));
-    if (!wanted.isEmpty()) {
+    tools.run(NftDriver.replaceTable(wanted.ports(), wanted.screens()));
+    if (wanted.exist()) {
       listing = Optional.of(tools.query(NftDriver.table()));
     }
     report.accept(Optional.empty());

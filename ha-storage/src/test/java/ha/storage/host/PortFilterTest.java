@@ -132,6 +132,20 @@ final class PortFilterTest {
             "192.168.9.1 tcp dport 7788" + UNLESS_BOB);
   }
 
+  @Test
+  void closesTheScreensOnlyOnAXenHostWithVms() {
+    host.write("/sys/hypervisor/type", "xen\n");
+    leader.configure(TestLeader.YAML + "  web: {agent: xen, with: {config: /etc/xen/web.cfg}}\n");
+    pass(120);
+    assertThat(table).isEmpty();
+    host.write("/proc/xen/capabilities", "control_d\n");
+    pass(61);
+    assertThat(table).contains("tcp dport 5900-5999", "meta skuid != 0 drop");
+    leader.configure(TestLeader.YAML);
+    pass(3);
+    assertThat(table).endsWith("delete table inet had");
+  }
+
   private static String file() {
     return new DrbdConfigFile(WEB, false).withFencing("/sbin/had-fence-peer");
   }

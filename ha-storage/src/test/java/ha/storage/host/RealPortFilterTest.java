@@ -84,7 +84,7 @@ final class RealPortFilterTest {
             "sh",
             rules(List.of(InetAddress.ofLiteral("10.1.0.2"), InetAddress.ofLiteral("fd00:1::2"))),
             rules(List.of()),
-            NftDriver.replaceTable(List.of()).getLast());
+            NftDriver.replaceTable(List.of(), false).getLast());
 
     assertThat(output)
         .isEqualTo(
@@ -102,11 +102,34 @@ final class RealPortFilterTest {
             """);
   }
 
+  @Test
+  void onlyRootReachesAScreen() throws IOException, InterruptedException {
+    Needs.root();
+    Needs.program(Path.of("/usr/sbin/nft"), "nftables");
+    Needs.program(Path.of("/usr/bin/nc"), "netcat-openbsd");
+    String script =
+        """
+        ip link set lo up
+        try() {
+          setpriv --reuid $1 nc -zv -w 2 $2 $3 2>&1 | grep -q refused && echo open || echo dropped
+        }
+        try 65534 127.0.0.1 5900
+        nft "$1"
+        try 65534 127.0.0.1 5900; try 65534 ::1 5999
+        try 0 127.0.0.1 5900; try 65534 127.0.0.1 6000
+        """;
+    String rules = NftDriver.replaceTable(List.of(), true).getLast();
+    var tools = new StorageTools(new LocalStorageHost(AgentSettings.nowhere().commands(), ""));
+    assertThat(tools.query("unshare", "--net", "sh", "-ec", script, "sh", rules).lines())
+        .containsExactly("open", "dropped", "dropped", "open", "open");
+  }
+
   private static String rules(List<InetAddress> exempt) {
     return NftDriver.replaceTable(
             List.of(
                 new GuardedPort(InetAddress.ofLiteral("10.1.0.1"), 7900, 7901, exempt),
-                new GuardedPort(InetAddress.ofLiteral("fd00:1::1"), 7900, 7900, List.of())))
+                new GuardedPort(InetAddress.ofLiteral("fd00:1::1"), 7900, 7900, List.of())),
+            true)
         .getLast();
   }
 }
