@@ -52,6 +52,13 @@ final class CacheFlushes {
    * because a recovery would restart the VMs.
    */
   AgentResult ensure(AgentCall call, Mount mount) throws InterruptedException, IOException {
+    AgentResult result = repair(call, mount);
+    new FlushReport(cluster, call)
+        .set(Optional.of(result.reason()).filter(_ -> !result.equals(AgentResult.OK)));
+    return result;
+  }
+
+  private AgentResult repair(AgentCall call, Mount mount) throws InterruptedException, IOException {
     if (hasBarriers(mount) || mount.readOnly() || FilesystemParameters.isBind(call)) {
       return AgentResult.OK;
     }

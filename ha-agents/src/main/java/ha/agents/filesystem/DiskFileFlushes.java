@@ -57,6 +57,7 @@ public final class DiskFileFlushes {
 
   private final ClusterView cluster;
   private final Path system;
+  private final String directIoFix;
   private final UnkillableProcesses blocked;
   private final Map<ResourceId, OpenFiles> known = new ConcurrentHashMap<>();
 
@@ -64,6 +65,12 @@ public final class DiskFileFlushes {
    * @param system the host's root directory
    */
   public DiskFileFlushes(ClusterView cluster, Path system) {
+    this(cluster, system, "one live migration fixes that: hactl migrate");
+  }
+
+  /** The name of the VM follows {@code directIoFix}. */
+  public DiskFileFlushes(ClusterView cluster, Path system, String directIoFix) {
+    this.directIoFix = directIoFix;
     this.cluster = cluster;
     this.system = system;
     this.blocked = new UnkillableProcesses(new ProcFs(system.resolve("proc")));
@@ -80,6 +87,9 @@ public final class DiskFileFlushes {
     boolean arrived = Set.of(Operation.START, Operation.MIGRATE_FROM).contains(call.operation());
     if (arrived) {
       known.remove(call.resource());
+    }
+    if (call.operation() == Operation.STOP) {
+      new FlushReport(cluster, call).set(Optional.empty());
     }
     if (!(result instanceof Ok ok)
         || !(arrived || MonitorRounds.includes(call))
@@ -101,9 +111,10 @@ public final class DiskFileFlushes {
       }
       for (Path file : files.directOnOcfs2()) {
         problems.add(
-            "a crash can lose flushed writes to %s on OCFS2, because the VM uses direct I/O; one live migration fixes that: hactl migrate %s"
-                .formatted(file, call.resource().base()));
+            "a crash can lose flushed writes to %s on OCFS2, because the VM uses direct I/O; %s %s"
+                .formatted(file, directIoFix, call.resource().base()));
       }
+      new FlushReport(cluster, call).set(problems.stream().findFirst());
     } catch (IOException e) {
       problems.add("cannot find the file systems of the disks: " + e);
     }

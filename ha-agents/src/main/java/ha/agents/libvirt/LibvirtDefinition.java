@@ -1,5 +1,6 @@
 package ha.agents.libvirt;
 
+import ha.agents.filesystem.DiskFileFlushes.GuestDisk;
 import ha.agents.vm.HypervisorState;
 import ha.agents.vm.VmDefinition;
 import ha.model.ClosestName;
@@ -217,5 +218,10 @@ public final class LibvirtDefinition implements VmDefinition {
   @Override
   public boolean hasPassword() {
     return !xml.root().attributes("devices/graphics", "passwd").isEmpty();
+  }
+
+  @Override
+  public List<GuestDisk> diskFiles() {
+    return xml.diskFiles();
   }
 }

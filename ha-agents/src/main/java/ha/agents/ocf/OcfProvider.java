@@ -5,7 +5,9 @@ import ha.agents.AgentSettings;
 import ha.agents.ResourceAgent;
 import ha.agents.drbd.LinbitAgent;
 import ha.agents.filesystem.OcfFilesystem;
+import ha.agents.guest.OcfVm;
 import ha.model.definition.AgentRef;
+import ha.model.definition.AgentTrait;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,9 @@ public final class OcfProvider implements AgentProvider {
   }
 
   private static ResourceAgent wrapped(AgentRef ref, OcfAgent script, AgentSettings settings) {
+    if (ref.has(AgentTrait.VIRTUAL_MACHINE)) {
+      return new OcfVm(ref, script, settings.cluster(), Path.of("/"));
+    }
     return ref.toString().equals("ocf:heartbeat:Filesystem")
         ? new OcfFilesystem(script, settings.cluster(), Path.of("/"))
         : LinbitAgent.of(ref, script, settings);

@@ -1,5 +1,6 @@
 package ha.agents.vm;
 
+import ha.agents.filesystem.DiskFileFlushes.GuestDisk;
 import ha.model.vm.StartObstacle;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +34,9 @@ public interface VmDefinition {
    * @param root the root of the host's file system, which has the hypervisor's storage settings
    */
   List<String> writablePaths(Path root);
+
+  /** The writable disks that can be files on a cluster file system. */
+  List<GuestDisk> diskFiles();
 
   /** True if a start needs a passed-through USB, PCI or other device of the host. */
   boolean needsHostDevice();

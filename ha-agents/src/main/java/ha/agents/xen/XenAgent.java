@@ -35,7 +35,6 @@ import ha.host.xen.XenDriver;
 import ha.host.xen.XlLog;
 import ha.model.NodeName;
 import ha.model.event.GuestEvents.GuestPoweredOff;
-import ha.model.vm.XlSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,10 +108,7 @@ public final class XenAgent implements ResourceAgent {
 
   private static List<GuestDisk> writableDisks(AgentCall call) {
     return XlFiles.text(call).known().stream()
-        .flatMap(text -> XlSettings.read(text).list("disk").stream())
-        .map(XlDisk::read)
-        .filter(disk -> disk.writable() && disk.isLocalPath())
-        .map(disk -> new GuestDisk(disk.target(), /* direct= */ false))
+        .flatMap(text -> new XenDefinition(text).diskFiles().stream())
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package ha.agents.xen;
 
+import ha.agents.filesystem.DiskFileFlushes.GuestDisk;
 import ha.agents.vm.VmDefinition;
 import ha.model.system.TextFile;
 import ha.model.vm.StartObstacle;
@@ -181,5 +182,13 @@ public record XenDefinition(String text) implements VmDefinition {
                 .filter(disk -> disks().map(XlDisk::target).noneMatch(disk::equals))
                 .findFirst()
                 .map(disk -> "the running VM also has the disk " + disk));
+  }
+
+  @Override
+  public List<GuestDisk> diskFiles() {
+    return disks()
+        .filter(disk -> disk.writable() && disk.isLocalPath())
+        .map(disk -> new GuestDisk(disk.target(), /* direct= */ false))
+        .toList();
   }
 }

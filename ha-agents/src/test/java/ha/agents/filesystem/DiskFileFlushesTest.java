@@ -2,22 +2,30 @@ package ha.agents.filesystem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.agents.AgentCall;
+import ha.agents.AgentDescription;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Ok;
 import ha.agents.Calls;
 import ha.agents.ClusterView;
 import ha.agents.Operation;
+import ha.agents.ResourceAgent;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.filesystem.DiskFileFlushes.GuestDisk;
+import ha.agents.guest.OcfVm;
 import ha.model.MonoTime;
 import ha.model.ResourceId;
+import ha.model.definition.AgentRef;
+import ha.model.ownership.LostFlushes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +40,7 @@ final class DiskFileFlushesTest {
   private boolean maintenance;
   private Path file;
   private DiskFileFlushes files;
+  private ClusterView cluster;
 
   @BeforeEach
   void prepare() throws IOException {
@@ -41,11 +50,16 @@ final class DiskFileFlushesTest {
     host.on(directory);
     host.reset();
     host.write("sys/fs/gfs2/lab:images/id", "147:0\n");
-    ClusterView cluster =
+    cluster =
         new ClusterView() {
           @Override
           public Facts facts() {
             return Facts.UNKNOWN;
+          }
+
+          @Override
+          public Optional<String> recordedAttribute(String name) {
+            return Optional.ofNullable(calls.attributes.get(name));
           }
 
           @Override
@@ -134,7 +148,9 @@ final class DiskFileFlushesTest {
     host.others = host.others.replace(" gfs2 ", " ocfs2 ");
     host.reset();
     assertDegraded(true, "hactl migrate web");
+    assertThat(calls.attributes).containsOnlyKeys(LostFlushes.attribute(new ResourceId("web")));
     assertThat(after(Operation.MONITOR, file, false)).isEqualTo(AgentResult.OK);
+    assertThat(calls.attributes).isEmpty();
     assertThat(commands).isEmpty();
   }
 
@@ -154,5 +170,48 @@ final class DiskFileFlushesTest {
     maintenance = true;
     assertDegraded(true, "maintenance mode");
     assertThat(commands).isEmpty();
+  }
+
+  @Test
+  void theOcfAgentsOfVmsAreProtectedToo() throws Exception {
+    String domain =
+        "<domain><name>web</name><devices><disk type='file'><driver cache='none'/>"
+            + "<source file='%s'/></disk></devices></domain>".formatted(file);
+    Path config = Files.writeString(directory.resolve("web.xml"), domain);
+    calls.with(Map.of("config", config.toString()));
+    ResourceAgent script =
+        new ResourceAgent() {
+          @Override
+          public AgentDescription describe() {
+            throw new UnsupportedOperationException();
+          }
+
+          @Override
+          public AgentResult start(AgentCall call) {
+            return AgentResult.OK;
+          }
+
+          @Override
+          public AgentResult stop(AgentCall call) {
+            return AgentResult.OK;
+          }
+
+          @Override
+          public AgentResult monitor(AgentCall call) {
+            return AgentResult.OK;
+          }
+        };
+    var agent =
+        new OcfVm(AgentRef.parse("ocf:heartbeat:VirtualDomain"), script, cluster, directory);
+
+    assertThat(agent.perform(calls.of(Operation.START))).isEqualTo(AgentResult.OK);
+    assertThat(commands).containsExactly("chattr +S " + file);
+
+    host.others = host.others.replace(" gfs2 ", " ocfs2 ");
+    host.reset();
+    assertThat(agent.perform(calls.of(Operation.START)).reason()).contains("cache='writeback'");
+    assertThat(calls.attributes).hasSize(1);
+    agent.perform(calls.of(Operation.STOP));
+    assertThat(calls.attributes).isEmpty();
   }
 }

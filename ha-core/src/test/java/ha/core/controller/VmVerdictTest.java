@@ -49,6 +49,7 @@ import ha.model.ledger.NetworkProbeReport;
 import ha.model.ledger.Rehearsals;
 import ha.model.ledger.SelinuxMode;
 import ha.model.ledger.ToolEvidence;
+import ha.model.ownership.LostFlushes;
 import ha.model.vm.UplinkReport;
 import ha.model.volume.DrbdToolFault;
 import ha.policy.Scheduler;
@@ -366,11 +367,23 @@ final class VmVerdictTest {
   }
 
   @Test
+  void aVmWhoseFlushesCanBeLostCannotFailOver() {
+    scene.attribute(BOB, LostFlushes.attribute(WEB), "from an earlier run");
+    assertAnswer(WEB, FAILOVER, "YES");
+
+    scene.attribute(ALICE, LostFlushes.attribute(WEB), "the VM uses direct I/O");
+
+    assertAnswer(WEB, FAILOVER, "NO resource-degraded");
+    assertAnswer(MAIL, FAILOVER, "YES");
+  }
+
+  @Test
   void aVolumeThatIsHeldOpenRefusesEachMigrationOfItsVm() throws Refusal {
     scene.attribute(
         ALICE, VolumeHeldOpen.attribute(new ResourceId("disk")), "the mapping /dev/mapper/p1");
 
-    assertThat(scene.problems()).contains("[volume-held-open]", "/dev/mapper/p1");
+    assertThat(scene.problems())
+        .contains("[volume-held-open]", "web cannot leave alice", "/dev/mapper/p1");
     assertAnswer(WEB, MIGRATION, "NO volume-held-open");
     assertAnswer(WEB, FAILOVER, "YES");
     assertThatThrownBy(() -> moves().checked(Map.of(WEB, BOB))).hasMessageContaining("mapper/p1");

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Something other than its VM has opened a volume, which therefore cannot be demoted. */
-public record VolumeHeldOpen(ResourceId volume, NodeName node, String holders)
+public record VolumeHeldOpen(ResourceId vm, ResourceId volume, NodeName node, String holders)
     implements ProblemKind {
 
   /** The node attribute whose value lists the holders. */
@@ -28,24 +28,24 @@ public record VolumeHeldOpen(ResourceId volume, NodeName node, String holders)
             view.reports().keySet().stream().flatMap(node -> on(node, volume, view).stream()))
         .map(held ->
             StatusProblem.of(
-                Problem.Severity.WARNING,
-                Optional.of(held.volume()),
-                Optional.of(held.node()),
-                held))
+                Problem.Severity.WARNING, Optional.of(held.vm()), Optional.of(held.node()), held))
         .toList();
   }
 
   public static Optional<VolumeHeldOpen> on(NodeName node, ResourceId volume, ApiView view) {
     return Optional.ofNullable(view.record().attributes().get(node))
         .map(all -> all.get(attribute(volume)))
-        .map(holders -> new VolumeHeldOpen(volume, node, holders));
+        .flatMap(holders ->
+            view.definitions()
+                .map(definitions -> MigrationVolumes.of(definitions).get(volume))
+                .map(vm -> new VolumeHeldOpen(vm, volume, node, holders)));
   }
 
   @Override
   public Message message() {
     return Message.of(
-            "the VM on %s cannot leave %s, because the volume is also in use by %s"
-                .formatted(volume, node, holders))
+            "%s cannot leave %s, because its volume is also in use by %s"
+                .formatted(vm, node, holders))
         .fixes(
             Fix.advice(
                 "on %s, end each process, and undo each mapping, loop device or mount"

@@ -10,6 +10,7 @@ import ha.api.VerdictCode;
 import ha.api.VerdictQuestion;
 import ha.api.VerdictReason;
 import ha.core.api.status.FenceView;
+import ha.core.api.status.ServiceProblems;
 import ha.core.api.whatif.PredictedMove;
 import ha.core.evacuation.MigrationCheck;
 import ha.model.NodeName;
@@ -20,7 +21,9 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.Rehearsals;
 import ha.model.ledger.SelinuxMode;
 import ha.model.ledger.ToolEvidence;
+import ha.model.message.Coded;
 import ha.model.message.Fix;
+import ha.model.ownership.LostFlushes;
 import ha.model.snapshot.GuestDigest;
 import ha.model.vm.HostReport;
 import ha.model.vm.VmOperation;
@@ -42,7 +45,22 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
   VerdictAnswer failover() {
     AnswerBuilder answer = common(VerdictQuestion.FAILOVER, forecast.failovers());
     vm.node().ifPresent(source -> addFencing(answer, source));
+    vm.node().ifPresent(source -> addLostFlushes(answer, source));
     return answer.build();
+  }
+
+  /** After a crash of its server, the VM would start without some of its writes. */
+  private void addLostFlushes(AnswerBuilder answer, NodeName source) {
+    for (LostFlushes report : LostFlushes.on(source, vm.view().record())) {
+      if (vm.needs(report.resource())) {
+        answer.fault(
+            new VerdictReason(
+                Coded.of(ServiceProblems.ResourceDegraded.class),
+                Optional.of(source),
+                report.cause(),
+                List.of(Fix.hactl("explain", report.resource()))));
+      }
+    }
   }
 
   VerdictAnswer migration() {
