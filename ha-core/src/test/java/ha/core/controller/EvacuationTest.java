@@ -77,9 +77,16 @@ class EvacuationTest {
   }
 
   @Test
-  void monitoringAloneMovesNothing() {
+  void monitoringIncludesTheEvacuation() {
     EvacuationScene scene = failing(VM);
     scene.reconfigure("evacuation: true", "hardware-monitoring: true");
+    assertMigrates(scene);
+  }
+
+  @Test
+  void monitoringMovesNothingIfTheEvacuationIsTurnedOff() {
+    EvacuationScene scene = failing(VM);
+    scene.reconfigure("evacuation: true", "hardware-monitoring: true, evacuation: false");
     assertStays(scene, "[hardware-critical]");
   }
 

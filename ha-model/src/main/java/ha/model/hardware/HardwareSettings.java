@@ -15,9 +15,11 @@ public record HardwareSettings(
 
   public static HardwareSettings of(Definitions definitions) {
     Function<String, String> option = definitions::clusterOptionWithoutRule;
-    boolean evacuation = Boolean.parseBoolean(option.apply(Cluster.EVACUATION));
-    String written = option.apply(Cluster.HARDWARE_MONITORING);
-    boolean monitoring = written.isEmpty() ? evacuation : Boolean.parseBoolean(written);
+    String moves = option.apply(Cluster.EVACUATION);
+    String reads = option.apply(Cluster.HARDWARE_MONITORING);
+    // Each of the two options defaults to the other.
+    boolean monitoring = Boolean.parseBoolean(reads.isEmpty() ? moves : reads);
+    boolean evacuation = moves.isEmpty() || Boolean.parseBoolean(moves);
     Duration interval = Durations.parse(option.apply(Cluster.HARDWARE_INTERVAL));
     // A single wrong reading must not move a VM.
     Duration delay =
