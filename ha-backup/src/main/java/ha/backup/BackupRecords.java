@@ -103,7 +103,7 @@ record BackupRecords(JobContext context, Job job) {
   /** The cluster state must not show a backup that the repository no longer has (S17). */
   private Stream<BackupStatus> afterPrune(PruneDetail prune) {
     List<BackupsDeleted> deleted = job.result().findings(BackupsDeleted.class);
-    if (deleted.isEmpty() && job.gaveWay()) {
+    if (deleted.isEmpty() && (job.gaveWay() || PruneReads.hasLeftParts(job))) {
       return Stream.empty();
     }
     List<BackupSubject> planned = prune.statuses().stream().map(BackupStatus::subject).toList();

@@ -65,7 +65,13 @@ public record BackupSchedule(Definitions definitions, ClusterRecord record, Cron
             .min(Comparator.naturalOrder())
             .filter(
                 _ -> !pruneMustWait && damage.map(RepositoryDamage::isReadyForPrune).orElse(true));
-    boolean endsRound = unpruned.filter(since -> since.plus(MAX_ROUND).isBefore(now)).isPresent();
+    // A job that has read only some of the overdue parts begins another round.
+    boolean endsRound =
+        unpruned.filter(since -> since.plus(MAX_ROUND).isBefore(now)).isPresent()
+            && record.jobs().stream()
+                .filter(PruneReads::hasLeftParts)
+                .allMatch(
+                    job -> Duration.between(job.changed(), now).abs().compareTo(MAX_ROUND) > 0);
     List<BackupDetail> running =
         backups.stream().flatMap(job -> job.plan().detail(BackupDetail.class).stream()).toList();
     List<BackupSubject> pending = damage.map(RepositoryDamage::pending).orElse(List.of());

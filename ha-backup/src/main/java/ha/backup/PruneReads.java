@@ -7,6 +7,7 @@ import ha.model.backup.RepositoryStatus;
 import ha.model.backup.RepositoryStatus.PartRead;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
+import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.job.PruneDetail;
 import ha.model.ledger.BackupCoverage;
@@ -17,6 +18,18 @@ import java.util.Optional;
 
 /** The parts that a prune job reads. It has one step for each, and its detail names the last. */
 public record PruneReads(Job job) {
+  /** The first format in which a prune job can leave parts to the next one. */
+  static final int FORMAT = 11;
+
+  /** Backups wait for a prune job, so an automatic one reads no more than the parts of a week. */
+  static final int MAX_AUTOMATIC = 7;
+
+  /** True if the job has read its share of the overdue parts, and has left the rest. */
+  static boolean hasLeftParts(Job job) {
+    return job.state() == JobState.DONE
+        && job.plan().detail(PruneDetail.class).flatMap(PruneDetail::unread).isPresent();
+  }
+
   /** Empty if the repository is never read. */
   static List<PartRead> overdue(BackupSettings settings, BackupCoverage coverage, Instant now) {
     if (settings.checkParts().isEmpty()) {
@@ -41,18 +54,19 @@ public record PruneReads(Job job) {
 
   /** The last part that the job has read without an error, even if it did not finish. */
   Optional<PartRead> finished() {
-    return reads(job.plan().steps().subList(0, job.position())) == 0
-        ? Optional.empty()
-        : Optional.of(at(job.position() - 1));
+    List<JobStep> steps = job.plan().steps();
+    int done = job.state() == JobState.DONE ? steps.size() : job.position();
+    return reads(steps.subList(0, done)) == 0 ? Optional.empty() : Optional.of(at(done - 1));
   }
 
   private PartRead at(int position) {
     PruneDetail prune = job.plan().detail(PruneDetail.class).orElseThrow();
     List<JobStep> steps = job.plan().steps();
+    int unread = prune.unread().orElse(0);
     return cycle(prune.settings())
         .before(
-            new PartRead(job.started(), prune.part().orElseThrow()),
-            reads(steps.subList(position + 1, steps.size())));
+            new PartRead(job.started(), prune.part().orElseThrow() + unread),
+            unread + reads(steps.subList(position + 1, steps.size())));
   }
 
   private static int reads(List<JobStep> steps) {

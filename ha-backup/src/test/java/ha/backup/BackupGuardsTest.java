@@ -33,7 +33,8 @@ final class BackupGuardsTest {
             Optional.empty(),
             true,
             Optional.empty(),
-            List.of());
+            List.of(),
+            Optional.empty());
     Instant now = cluster.leader.now;
     assertThat(BackupExpiry.of(prune, new RepositoryContents("[]", true), now).snapshots())
         .isEmpty();

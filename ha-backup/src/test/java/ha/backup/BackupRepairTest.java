@@ -12,6 +12,7 @@ import ha.api.job.VolumeRequest.TestRestore;
 import ha.api.job.VolumeRequest.TrackBackups;
 import ha.backup.restic.RepositoryCheck;
 import ha.backup.restic.TestRepository;
+import ha.model.backup.BackupStatus;
 import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.backup.StoredBackup;
 import ha.model.job.BackupDetail;
@@ -105,6 +106,27 @@ final class BackupRepairTest extends BackupJobFixture {
     assertThat(partsRead(MANUAL_PRUNE)).containsExactly("2/5", "3/5", "4/5");
     leader.now = leader.now.plus(Duration.ofDays(40));
     assertThat(partsRead(PRUNE)).containsExactly("5/5", "1/5", "2/5", "3/5", "4/5");
+  }
+
+  @Test
+  void backupsRunBetweenTheJobsThatReadTheRepositoryAfterAPause() throws Exception {
+    configure("check-days: 9, keep-last: 1, keep-daily: 0");
+    submit(new TrackBackups());
+    run(RUN);
+    run(RUN);
+    leader.now = leader.now.plus(Duration.ofDays(40));
+
+    assertThat(partsRead(PRUNE)).containsExactly("1/9", "2/9", "3/9", "4/9", "5/9", "6/9", "7/9");
+    assertThat(restic.contents(TIMEOUT).backups()).hasSize(2);
+    assertThat(due()).contains(PRUNE).anyMatch(request -> isBackupOf(request, status()));
+
+    assertThat(partsRead(PRUNE)).containsExactly("8/9", "9/9");
+    assertThat(restic.contents(TIMEOUT).backups()).hasSize(1);
+  }
+
+  private static boolean isBackupOf(VolumeRequest request, BackupStatus status) {
+    return request.equals(
+        new VolumeRequest.RunBackup(status.subject().kind(), status.subject().name(), true));
   }
 
   @Test

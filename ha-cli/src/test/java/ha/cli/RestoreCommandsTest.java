@@ -155,7 +155,13 @@ class RestoreCommandsTest extends CommandTest {
         SampleJobs.plan(JobKind.PRUNE_BACKUPS, List.of(), pruning)
             .with(
                 new PruneDetail(
-                    settings, List.of(), Optional.empty(), true, Optional.empty(), List.of()));
+                    settings,
+                    List.of(),
+                    Optional.empty(),
+                    true,
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty()));
     Job done = done(new RestoreInPlace(FILES, "b".repeat(64), manifest("ha", "own"), "own", false));
     JobList queue =
         new JobList(

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param automatic if true, space is freed only after something was deleted
  * @param part the last of the parts of the repository that the job reads, counted from 1
  * @param alsoRemove further backups to delete together with {@code remove}
+ * @param unread the number of overdue parts that are left to the next job, which deletes instead
  */
 public record PruneDetail(
     BackupSettings settings,
@@ -34,7 +35,8 @@ public record PruneDetail(
     Optional<String> remove,
     boolean automatic,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> part,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> alsoRemove)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> alsoRemove,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> unread)
     implements JobDetail {
   public PruneDetail {
     statuses = List.copyOf(statuses);
