@@ -10,6 +10,7 @@ import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.Removal;
 import ha.model.ledger.StaysOff;
 import ha.model.message.Fix;
 import ha.model.plan.PlannedAction.FenceMode;
@@ -79,6 +80,24 @@ class CancelTest extends HandlerScene {
     activeConfig = read(YAML.replace("web:", "other:"));
     submit(new Order.TargetRoleOrder(WEB, Role.STARTED, Optional.empty(), ""));
     assertThat(record.overrides()).isEmpty();
+  }
+
+  @Test
+  void aRemovedVmThatIsStillShuttingDownCanBePoweredOff() {
+    String without = YAML.replace("web:", "other:");
+    var removal = new Removal(List.of(WEB), List.of());
+    commit(new LedgerEntry.DefinitionsApplied(AT, without, "root", "", List.of(removal)));
+    activeConfig = read(without);
+
+    submit(
+        new Order.TargetRoleOrder(
+            WEB, Role.STOPPED, Optional.empty(), "", Optional.of(true), Optional.empty()));
+
+    assertThat(record.overrides())
+        .extracting(fact -> fact.override())
+        .containsExactly(
+            new OperatorOverride.TargetRole(
+                WEB, Role.STOPPED, Optional.of(AT.plusSeconds(60)), Optional.of(true)));
   }
 
   @Test

@@ -253,6 +253,12 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       // It would otherwise apply to the next resource with this name.
       return lift(stop, o.reason(), "cleared the override of the removed " + o.resource(), "");
     }
+    if (o.role() == Role.STOPPED && o.force().orElse(false) && isRemoved(o.resource())) {
+      return set(
+          GuestRequests.powerOffRemoved(o.resource(), situation),
+          o.reason(),
+          "powering the removed " + o.resource() + " off without a shutdown");
+    }
     ResourceDefinition resource = resource(definitions.whole(o.resource()));
     ResourceId id = resource.id();
     GuestRequests guest = new GuestRequests(situation, resource, author);
