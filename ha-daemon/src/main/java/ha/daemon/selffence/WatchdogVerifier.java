@@ -100,6 +100,7 @@ public final class WatchdogVerifier {
               && unfed(now, watchdog).compareTo(watchdog.timeout().plus(LONGEST_TEST)) < 0;
       fail(outlived.get(), !spared, cluster);
     } else if (watchdog.isRunning()) {
+      concludeOutlived();
       expectReset(watchdog, underTest, facts.isFenced(watchdog.promise()), cluster);
     }
     if (resetting) {
@@ -148,6 +149,16 @@ public final class WatchdogVerifier {
     if (reset) {
       resetting = true;
       host.reset();
+    }
+  }
+
+  /** An empty node can rejoin without a restart, so no next daemon would publish its failure. */
+  private void concludeOutlived() {
+    if (own.filter(trial -> trial.state() == TrialState.OUTLIVED).isPresent()) {
+      earlier = own;
+      earlierResult = Optional.empty();
+      own = Optional.empty();
+      tested = false;
     }
   }
 

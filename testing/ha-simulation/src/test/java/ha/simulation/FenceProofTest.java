@@ -49,6 +49,7 @@ final class FenceProofTest {
 
       assertThat(testFencing(pair, pair.active).cause()).isEmpty();
       assertThat(checks(pair, pair.active).isProven(2)).isTrue();
+      assertThat(pair.writers()).containsExactly(pair.active);
       assertThat(record(pair).overrides()).isEmpty();
     }
   }
