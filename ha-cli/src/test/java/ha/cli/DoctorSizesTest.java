@@ -60,13 +60,6 @@ final class DoctorSizesTest extends CommandTest {
   }
 
   @Test
-  void warnsOnlyIfTheChecksOfTheBackupsAreTurnedOff() {
-    assertThat(doctor("backup: {repository: /mnt/nas, check-days: 0, test-schedule: never}"))
-        .contains("[backups-not-verified]", "--check-days 30", "--test-count 1");
-    assertThat(doctor("backup: {repository: /mnt/nas}")).doesNotContain("backups-not-verified");
-  }
-
-  @Test
   void aRoundMustFitItsSchedule() {
     assertThat(doctor("backup: {repository: /mnt/nas, schedules: {vm1: '0 */6 * * *'}}"))
         .doesNotContain("backup-round-too-long");

@@ -67,10 +67,8 @@ public record SizeDiagnosis(
     backup.flatMap(this::onlyFull).ifPresent(found::add);
     backup
         .filter(_ -> subjects().findAny().isPresent())
-        .ifPresent(settings -> {
-          unverified(settings).ifPresent(found::add);
-          overrun(settings).or(() -> skippedRuns(settings)).ifPresent(found::add);
-        });
+        .flatMap(settings -> overrun(settings).or(() -> skippedRuns(settings)))
+        .ifPresent(found::add);
     return found;
   }
 
@@ -135,24 +133,6 @@ public record SizeDiagnosis(
         || status.backups().stream()
             .anyMatch(
                 health -> health.subject().equals(subject) && health.lastBackup().isPresent());
-  }
-
-  private static Optional<DoctorFinding> unverified(BackupSettings settings) {
-    List<String> missing = new ArrayList<>();
-    Fix fix = Fix.hactl("vm", "backup", "setup");
-    if (settings.checkParts().isEmpty()) {
-      missing.add("the repository is never read to find damaged data");
-      fix = fix.with("--check-days").with("30");
-    }
-    if (settings.restoreTest().schedule().isEmpty()) {
-      missing.add("no restore test is scheduled");
-      fix = fix.with("--test-schedule").with("0 16 * * SAT").with("--test-count").with("1");
-    }
-    return missing.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            DoctorFinding.warning(
-                DoctorCode.BACKUPS_NOT_VERIFIED, String.join(", and ", missing), fix));
   }
 
   /**

@@ -14,13 +14,22 @@ public interface DeviceProblems {
    * The latest check of a device, or the latest attempt to fence with it, failed.
    *
    * @param fencing whether the cluster is trying to fence the node
+   * @param watchdog whether the device needs the node's watchdog
    */
   record FenceDeviceFailed(
-      DeviceId device, NodeName node, NodeName checkedBy, String cause, boolean fencing)
+      DeviceId device,
+      NodeName node,
+      NodeName checkedBy,
+      String cause,
+      boolean fencing,
+      boolean watchdog)
       implements ProblemKind {
     @Override
     public Message message() {
-      String check = "check the device's address, account and cable";
+      String check =
+          watchdog
+              ? "fix the cause that 'journalctl -u had -g watchdog' shows on " + node
+              : "check the device's address, account and cable";
       // The survivor of two nodes has no leader while it fences, and the test needs one.
       return Message.of(
               "fence device %s cannot fence %s: %s (tried from %s)"
@@ -49,21 +58,6 @@ public interface DeviceProblems {
                       "set 'fence-delay' to at least %s in the cluster section"
                           .formatted(Durations.text(needed))))
           .subject(devices);
-    }
-  }
-
-  /** A Redfish device has no configured system, so its agent may select the wrong one. */
-  record FenceDeviceAmbiguous(DeviceId device, String agent, NodeName node) implements ProblemKind {
-    @Override
-    public Message message() {
-      return Message.of(
-              "%s has no 'systems-uri' parameter, so %s may control a system other than %s"
-                  .formatted(device, agent, node))
-          .fixes(
-              Fix.advice("set systems-uri"),
-              Fix.hactl("fence", "test", node, "--power-cycle")
-                  .after("verify the device with a power cycle"))
-          .subject(device.value());
     }
   }
 

@@ -9,6 +9,7 @@ import ha.core.api.status.DeviceProblems.FenceDeviceFailed;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.QuorumProblems;
 import ha.core.controller.state.FenceCheckResult;
+import ha.core.identity.RequestedFenceTest;
 import ha.fencing.FenceTopology;
 import ha.model.DeviceId;
 import ha.model.NodeName;
@@ -198,7 +199,10 @@ public record FenceView(ApiView situation, Definitions definitions) {
     boolean fencing =
         situation.record().isFenceOrdered(node, situation.record().node(node).incarnation())
             && !isCanceled(situation, node);
-    var kind = new FenceDeviceFailed(check.device(), node, check.by(), check.sentence(), fencing);
+    boolean watchdog = RequestedFenceTest.resetsOnly(definitions, List.of(List.of(check.device())));
+    var kind =
+        new FenceDeviceFailed(
+            check.device(), node, check.by(), check.sentence(), fencing, watchdog);
     Optional<Instant> since = Optional.of(check.at());
     if (fencing) {
       return StatusProblem.of(Severity.ERROR, node, kind)
