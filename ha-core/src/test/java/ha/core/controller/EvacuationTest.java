@@ -141,7 +141,7 @@ class EvacuationTest {
       delimiter = '|',
       value = {
         "live-migration: true | live-migration: false | the move would stop or restart web",
-        "on-fail: stay | timeout: 1min | it needs 'live-migration: true' and",
+        "on-fail: stay | on-fail: restart | it needs 'live-migration: true' and",
         "alice: 50 | alice: always | web is not evacuated",
         "prefers: {alice: 50} | only-on: [alice] | web is not evacuated",
         "prefers: {alice: 50} | managed: false | web is not evacuated",

@@ -30,19 +30,15 @@ final class SecondCopyTest {
   private ConnectedControllers cluster = cluster("stickiness: 100");
 
   private static ConnectedControllers cluster(String options) {
-    return cluster(options, "");
-  }
-
-  private static ConnectedControllers cluster(String options, String operations) {
     String resources =
         """
         resources:
-          web: {agent: libvirt, with: {config: /etc/had/web.xml}, live-migration: true, %s, operations: {monitor: {interval: 10s}%s}}
+          web: {agent: libvirt, with: {config: /etc/had/web.xml}, live-migration: true, %s, operations: {monitor: {interval: 10s}}}
           app: {agent: dummy, prefers: {alice: 100}}
         constraints:
           - order: [web, app]
         """
-            .formatted(options, operations);
+            .formatted(options);
     ConnectedControllers cluster =
         new ConnectedControllers(Samples.yaml(List.of(ALICE, BOB), resources), List.of(ALICE, BOB));
     cluster.on(ALICE).add(WEB);
@@ -148,8 +144,7 @@ final class SecondCopyTest {
   }
 
   @Test
-  void aCopyIsStoppedAloneAfterAFailedMigration() {
-    cluster = cluster("stickiness: 100", ", migrate_to: {on-fail: stay}");
+  void aFailedMigrationLeavesTheVmRunningAndALaterCopyIsStoppedAlone() {
     cluster.exits.put("migrate_to web on alice", 1);
     var move =
         new OperatorOverride.Move(WEB, Optional.of(ALICE), Optional.of(BOB), Optional.empty());

@@ -2,6 +2,7 @@ package ha.policy.facts;
 
 import ha.model.Durations;
 import ha.model.Role;
+import ha.model.definition.AgentReactions;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.OperationDefinition;
 import ha.model.definition.OptionNames;
@@ -166,6 +167,9 @@ public final class OperationOptions {
     String text = options.get(OptionNames.Operation.ON_FAIL);
     if (text == null && name.equals("demote")) {
       text = whilePromoted(facts, r);
+    }
+    if (text == null && r.isPrimitive()) {
+      text = AgentReactions.of(r.agent(), name).orElse(null);
     }
     if (text == null) {
       return usual;

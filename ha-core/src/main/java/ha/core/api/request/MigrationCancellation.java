@@ -54,7 +54,7 @@ record MigrationCancellation(ApiView situation, Primitive vm, String author) {
     return entries;
   }
 
-  /** An aborted migration is a failed one, which by default restarts the VM. */
+  /** An aborted migration is a failed one, which can restart the VM. */
   private void requireStay() throws Refusal {
     OperationKey migration = new OperationKey(vm.id(), "migrate_to", Duration.ZERO);
     if (!FailureRules.reaction(vm, migration, situation.requireLeader(), situation.at())

@@ -4,6 +4,7 @@ import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.OperationKey;
 import ha.model.ResourceId;
+import ha.model.definition.AgentReactions;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
@@ -151,7 +152,8 @@ public final class FailureRules {
     Map<String, String> values = new TreeMap<>();
     AttributeSets.addMissing(values, own, context);
     AttributeSets.addMissing(values, definitions.operationDefaults(), context);
-    return Optional.ofNullable(values.get(OptionNames.Operation.ON_FAIL));
+    return Optional.ofNullable(values.get(OptionNames.Operation.ON_FAIL))
+        .or(() -> AgentReactions.of(primitive.agent(), key.operation()));
   }
 
   /** The delay doubles with each consecutive failure. A period of stable operation resets it. */
