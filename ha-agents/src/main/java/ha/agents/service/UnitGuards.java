@@ -4,6 +4,7 @@ import ha.agents.AgentSettings;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.model.definition.AgentRef;
+import ha.model.system.OptionalFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -90,18 +91,26 @@ public final class UnitGuards {
         """
         # Written by the cluster daemon (had), which manages this unit. Start it with 'hactl start'.
         # The daemon removes this file when the unit leaves the cluster's configuration.
+        %s
         [Unit]
         ConditionPathExists=%s
         """
-            .formatted(permit.file()));
+            .formatted(ownerLine(), permit.file()));
   }
 
+  /** Other daemons share the host, such as the demo's and the one that fills the startup cache. */
+  private String ownerLine() {
+    return "# Owner: " + settings.runDirectory().toAbsolutePath();
+  }
+
+  /** The units that have a guard of this daemon. */
   private Set<String> guarded() throws IOException {
     Set<String> units = new TreeSet<>();
     try (DirectoryStream<Path> all = Files.newDirectoryStream(directory, "*.d")) {
       for (Path one : all) {
         // A power loss can leave an empty file, which is then written again.
-        if (one.resolve(FILE).toFile().length() > 0) {
+        String text = OptionalFiles.anyText(one.resolve(FILE)).orElse("");
+        if (text.lines().anyMatch(ownerLine()::equals)) {
           String name = String.valueOf(one.getFileName());
           units.add(name.substring(0, name.length() - ".d".length()));
         }

@@ -111,6 +111,26 @@ class SystemdAgentTest extends AgentContract {
     assertThat(permanent).isEmptyDirectory();
   }
 
+  /** After each upgrade, a temporary daemon without units creates the startup cache. */
+  @Test
+  void anotherDaemonOnTheHostLeavesTheGuards() throws Exception {
+    Path permanent = Files.createDirectories(directory.resolve("permanent"));
+    Files.createDirectories(systemd().systemctl().dropIns());
+    List<AgentRef> agents = List.of(AgentRef.parse("systemd:web"));
+    new UnitGuards(permanent, systemd().systemctl(), Calls.agents(directory).settings())
+        .update(agents, agents);
+
+    Path other = Files.createDirectories(directory.resolve("other"));
+    new UnitGuards(permanent, systemd().systemctl(), Calls.agents(other).settings())
+        .update(List.of(), List.of());
+    assertThat(permanent.resolve("web.service.d/zzz-had-guard.conf")).exists();
+    assertThat(systemd().calls()).containsOnlyOnce("daemon-reload");
+
+    new UnitGuards(permanent, systemd().systemctl(), Calls.agents(directory).settings())
+        .update(List.of(), List.of());
+    assertThat(permanent).isEmptyDirectory();
+  }
+
   @Test
   void runningUnitWithoutItsFileIsActiveAndCanBeStopped() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
