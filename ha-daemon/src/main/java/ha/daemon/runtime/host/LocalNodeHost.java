@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The server on which this process runs. */
-final class LocalNodeHost implements NodeHost {
+sealed class LocalNodeHost implements NodeHost permits TrainingHost {
   @Override
   public Path root() {
     return Path.of("/");
