@@ -8,7 +8,9 @@ import ha.model.plan.Problem;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.Blueprint.Duty;
 import ha.simulation.cluster.Blueprint.Spread;
+import ha.simulation.cluster.VmRules;
 import ha.simulation.fault.Operators;
+import ha.simulation.oracle.PlacementRule;
 import ha.simulation.world.Instance;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedDaemon;
@@ -99,6 +101,12 @@ record ServiceCheck(World world) {
             world.volumes().stream()
                 .flatMap(volume -> whyNotRedundant(volume, leader.get()).stream())
                 .findFirst())
+        .or(() ->
+            PlacementRule.violation(new VmRules(leader.get().definitions()), hosts())
+                .map(wrong ->
+                    wrong
+                        + "; problems: "
+                        + view.plan().problems().stream().map(Problem::text).toList()))
         .or(() -> removedButActive(leader.get().definitions()))
         .or(() ->
             view.settled()

@@ -27,6 +27,7 @@ import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.Blueprint.Duty;
 import ha.simulation.cluster.ConfigEditor;
 import ha.simulation.cluster.ConfigEditor.Change;
+import ha.simulation.cluster.VmRules;
 import ha.simulation.time.Dice;
 import ha.simulation.world.Machine;
 import ha.simulation.world.ReplicaServer;
@@ -423,6 +424,21 @@ public final class Operators {
       return;
     }
     submit(at, next, change.name().toLowerCase(Locale.ROOT));
+  }
+
+  /** Gives the typed VMs other placement rules. The administrator accepts no stop for them. */
+  public void changeVmRules(Machine at, Dice rules) {
+    at.daemon()
+        .filter(daemon -> daemon.definitions().vms().size() > 1)
+        .ifPresent(daemon -> {
+          readConfiguration(daemon);
+          String next = VmRules.randomized(yaml, daemon.definitions(), rules);
+          submitted.add(world.library().definitions(next).orElseThrow());
+          world
+              .trace()
+              .note("people", "apply on " + at + ":\n" + next.substring(next.indexOf("\nnodes:")));
+          submit(at, next, "rules");
+        });
   }
 
   private void submit(Machine at, String next, String change) {
