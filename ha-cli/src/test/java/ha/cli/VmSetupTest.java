@@ -357,4 +357,10 @@ class VmSetupTest extends CommandTest {
   private SetupParts init(String... options) {
     return new SetupParts(contextWritingTo(out), options);
   }
+
+  @Test
+  void aScriptRestartsTheServersOfAClusterInUseOnlyOnRequest() throws SetupFailure {
+    assertThat(init().testsFencingInUse("witness: carol")).isFalse();
+    assertThat(init().testsFencingInUse("fence-test: true")).isTrue();
+  }
 }

@@ -175,15 +175,18 @@ public final class InitCommand implements Callable<Integer> {
     String here = server.here().name();
     SetupFenceTest fenceTest = new SetupFenceTest(context, server.questions());
     Session session = new Session(context);
-    boolean unused =
-        isNew || ((vms || joined.isPresent()) && session.status().resources().isEmpty());
+    boolean testsAll =
+        isNew
+            || ((vms || joined.isPresent()) && session.status().resources().isEmpty())
+            || ((share.isPresent() || witness)
+                && fenceTest.isAcceptedInUse(session.definitions().servers()));
     Optional<FailedFenceTest> failed = Optional.empty();
     for (NodeName node : session.definitions().servers()) {
       String name = node.value();
       int code = ExitCode.OK;
       if (joined.equals(Optional.of(name))) {
         code = new SetupCheck(context, server.questions()).of(here, name);
-      } else if (unused && failed.isEmpty() && !name.equals(here)) {
+      } else if (testsAll && failed.isEmpty() && !name.equals(here)) {
         code = fenceTest.of(name);
       }
       if (code != ExitCode.OK) {
@@ -192,7 +195,7 @@ public final class InitCommand implements Callable<Integer> {
     }
     int result =
         vms ? protection.finish(failed) : failed.map(FailedFenceTest::exitCode).orElse(ExitCode.OK);
-    if (unused && failed.isEmpty() && !protection.hasRunDrill()) {
+    if (testsAll && failed.isEmpty() && !protection.hasRunDrill()) {
       fenceTest.afterExit(here);
     }
     return result;

@@ -16,6 +16,7 @@ import ha.cli.command.volume.JobFollower;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.PatchDetail;
+import ha.setup.SetupFailure;
 import ha.setup.SetupQuestions;
 import ha.setup.preflight.PreflightIssue;
 import java.time.Duration;
@@ -29,6 +30,22 @@ record SetupFenceTest(Context context, SetupQuestions questions) {
   private static final Duration JOB_REQUEST = Duration.ofMinutes(2);
   private static final Duration RETRY = Duration.ofSeconds(3);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+
+  /**
+   * Whether to test the new fencing level of a cluster that is in use. A script must ask for that,
+   * because the servers restart.
+   */
+  boolean isAcceptedInUse(List<NodeName> servers) throws SetupFailure {
+    if (questions.prepared() || !questions.dialogue().canAsk()) {
+      return questions.written("fence-test").map(Boolean::parseBoolean).orElse(false);
+    }
+    return servers.stream().anyMatch(node -> !checks(node).untestedLevels().isEmpty())
+        && questions.yes(
+            "fence-test",
+            "Test the fencing now? Each server restarts. VMs migrate live, and other resources"
+                + " restart.",
+            true);
+  }
 
   /** Tests another server, and waits until it is back. Returns the exit code. */
   int of(String server) {

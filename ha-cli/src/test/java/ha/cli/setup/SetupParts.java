@@ -8,6 +8,7 @@ import ha.setup.ClusterYaml;
 import ha.setup.NasTieBreaker;
 import ha.setup.SetupFailure;
 import ha.setup.SetupQuestions;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 
@@ -59,6 +60,14 @@ public final class SetupParts {
             SetupQuestions.answered(
                 "hactl init", new TerminalDialogue(context), "answers", answers))
         .afterExit(here);
+  }
+
+  public boolean testsFencingInUse(String answers) throws SetupFailure {
+    return new SetupFenceTest(
+            context,
+            SetupQuestions.answered(
+                "hactl init", new TerminalDialogue(context), "answers", answers))
+        .isAcceptedInUse(List.of());
   }
 
   public void checkFencingOf(String server) throws SetupFailure {
