@@ -159,10 +159,11 @@ def answer(expected: Sequence[str], question: str) -> str | None:
 class Terminal:
     """A command that runs in a pseudo-terminal."""
 
-    def __init__(self, command: Command, arguments: list[str], password: str) -> None:
+    def __init__(self, command: Command, arguments: list[str], password: str, values: dict[str, str]) -> None:
         self.command = command
         self.status: int | None = None
         self._password = password
+        self._values = values
         self._received = b""
         self._printed = 0
         self._answered = 0
@@ -197,7 +198,7 @@ class Terminal:
             self._answered = len(lines) + 1
             if not reply and "password" in question.lower():
                 reply = self._password
-            os.write(self._file, f"{reply}\n".encode())
+            os.write(self._file, f"{self._values.get(reply, reply)}\n".encode())
 
     def stop(self) -> None:
         """Presses Ctrl-C, and kills the command if it does not exit."""
@@ -221,7 +222,7 @@ class Lab:
     password: Callable[[str], str] = lambda _: ""
     """Returns what to type at a password prompt on a host."""
     placeholders: Sequence[str] = ()
-    """Words such as CODE, which take their value from one command's output and are replaced in later commands."""
+    """Words such as CODE, which take their value from one command's output and are replaced in later commands and answers."""
     finished: Callable[[str, str], None] = lambda _host, _output: None
     """Receives the host and the output of each command that has exited."""
 
@@ -256,7 +257,8 @@ class _Run:
         script = f"{self.exports.get(command.host, '')}{text}\n"
         if text.startswith("export "):
             self.exports[command.host] = script
-        self.terminals.append(Terminal(command, self.lab.shell(command.host, script), self.lab.password(command.host)))
+        shell = self.lab.shell(command.host, script)
+        self.terminals.append(Terminal(command, shell, self.lab.password(command.host), self.values))
         return self.terminals[-1]
 
     def resume(self, command: Command) -> Terminal:

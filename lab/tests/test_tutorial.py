@@ -62,6 +62,11 @@ class TutorialTest(unittest.TestCase):
         page += "<!-- lab: continue a -->\n" + block("Accept b? [y/N] y", "got y")
         self.assertEqual(self.run_page(page), 3)
 
+    def test_a_placeholder_can_be_an_answer(self) -> None:
+        page = block("a# echo Code: x7", "Code: CODE")
+        page += block("b# read -p 'Code from hactl init: ' c; test $c = x7", "Code from hactl init: CODE")
+        self.assertEqual(self.run_page(page), 2)
+
     def test_malformed_pages_are_refused(self) -> None:
         for page in "<!-- lab: wait -->", block("no prompt"), block("$ cat <<EOF"), "```console\n$ true":
             with self.subTest(page), self.assertRaisesRegex(tutorial.TutorialError, r"^line \d+: "):

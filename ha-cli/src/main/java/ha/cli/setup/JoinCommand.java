@@ -24,6 +24,9 @@ import picocli.CommandLine.Parameters;
       "If it is interrupted, run it again."
     })
 public final class JoinCommand implements Callable<Integer> {
+  /** Precedes the code that a person copies. */
+  static final String LABEL = "Code: ";
+
   private static final String FROM_INPUT = "-";
 
   private final Context context;
@@ -34,8 +37,8 @@ public final class JoinCommand implements Callable<Integer> {
       paramLabel = "CODE",
       arity = "0..1",
       description =
-          "The code from hactl init. To read the code from standard input, omit it or specify '-'."
-              + " This is safer, because other local users can see arguments.")
+          "The code from hactl init, for scripts. Other local users can see arguments. Without it,"
+              + " or with '-', the code is read from standard input.")
   private String code = FROM_INPUT;
 
   @Option(
@@ -94,7 +97,7 @@ public final class JoinCommand implements Callable<Integer> {
     String typed =
         readLine
             .apply(terminal ? "Code from hactl init: " : "")
-            .replaceFirst("^hactl join( --witness)?\\b", "")
+            .replaceFirst("^\\s*(hactl join( --witness)?\\b|" + LABEL + ")", "")
             .strip();
     if (typed.isEmpty()) {
       throw new SetupFailure(

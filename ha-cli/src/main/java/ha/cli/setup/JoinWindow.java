@@ -36,12 +36,7 @@ record JoinWindow(SetupQuestions questions, HostFacts here, ServerReplacement re
       throws SetupFailure {
     JoinCodeOwner codeOwner = new JoinCodeOwner();
     try (JoinListener door = open(cluster)) {
-      dialogue().say("Type this on " + where + ", within " + OPEN.toMinutes() + " minutes:");
-      dialogue().command(command + door.code());
-      dialogue()
-          .say(
-              "If that server has other users, omit the code from the command and paste the code at"
-                  + " the prompt.");
+      show(where, command, door.code());
       Optional<JoinRequest> applicant = door.next();
       while (applicant.isPresent()) {
         if (admit(handler, applicant.get(), codeOwner)) {
@@ -57,6 +52,18 @@ record JoinWindow(SetupQuestions questions, HostFacts here, ServerReplacement re
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();
+    }
+  }
+
+  /** Other local users can read arguments, so a person pastes the code at a prompt (S12). */
+  private void show(String where, String command, String code) {
+    String when = " on " + where + " within " + OPEN.toMinutes() + " minutes";
+    if (questions.prepared() || !dialogue().canAsk()) {
+      dialogue().say("Run this" + when + ":");
+      dialogue().command(command + code);
+    } else {
+      dialogue().say("Run '" + command.strip() + "'" + when + ", and paste this code:");
+      dialogue().command(JoinCommand.LABEL + code);
     }
   }
 

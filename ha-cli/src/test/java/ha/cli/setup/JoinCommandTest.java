@@ -13,6 +13,7 @@ class JoinCommandTest {
     assertThat(JoinCommand.code("abc1", false, _ -> "unread")).isEqualTo("abc1");
     assertThat(JoinCommand.code("-", false, _ -> "abc2")).isEqualTo("abc2");
     assertThat(JoinCommand.code("-", true, _ -> "hactl join abc3")).isEqualTo("abc3");
+    assertThat(JoinCommand.code("-", true, _ -> " Code: abc4 ")).isEqualTo("abc4");
   }
 
   @Test
