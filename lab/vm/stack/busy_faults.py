@@ -39,7 +39,7 @@ def create_vms(run: Run, vms: tuple[str, ...]) -> None:
     shutil.rmtree(two_disks.NAS, ignore_errors=True)
     two_disks.NAS.mkdir()
     lab.together(lambda node: node.must("virsh domcapabilities", TIMEOUT))
-    init_and_join(lab)
+    init_and_join(lab, test_fencing=True)
     for index, vm in enumerate(vms):
         image = "tiny.qcow2" if vm == "web" else f"tiny-{vm}.qcow2"
         shutil.copy(IMAGES / image, SHARE)

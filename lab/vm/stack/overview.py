@@ -6,7 +6,7 @@ from stack import layout, records
 from stack.backup_faults import REPOSITORY
 from stack.backup_tutorial import PASSWORD_FILE
 from stack.browser import Browser, chromium
-from stack.chores import follow, two_vms
+from stack.chores import two_vms
 from stack.console_user import DIALOG, FILES, TOKEN, ConsoleUser, require, url
 from stack.scenarios import STOCK, scenario
 from stack.stock import SHARE
@@ -29,9 +29,6 @@ def create_vms(run: Run) -> None:
     two_vms(run)
     if "template" in run.lab.hactl(alice, "vm list"):
         return
-    # The failover is a yes only after the fencing has been tested.
-    hactl(run, alice, "patch --yes --no-wait")
-    require(follow(run, "PATCH")["state"], "DONE")
     (SHARE / "idle.raw").write_bytes(HALTING_BOOT_SECTOR.ljust(1 << 20, b"\0"))
     for number, (vm, options) in enumerate(MORE_VMS.items(), 61):
         guest = f"--image /mnt/idle.raw --disk 16M --cpus 1 --address 10.0.0.{number}/24 {PLATFORM}"

@@ -65,11 +65,11 @@ def create_cluster(lab: Lab, xen: bool) -> None:
         init_and_join(lab)
 
 
-def init_and_join(lab: Lab) -> None:
+def init_and_join(lab: Lab, test_fencing: bool = False) -> None:
+    """The fence test reboots both hosts, which takes minutes. Without it, the failover is never ready."""
     lab.together(write_answers)
     lab.alice.must("printf 'cluster: vms\\nlinks: 10.0.0.1, 192.168.9.1\\nadmit: bob\\n' >>answers.yaml")
-    # Four emulated boots would delay every scenario. The owner's guide and those without BMCs have them.
-    lab.alice.must("echo 'fence-test: false' >>answers.yaml")
+    lab.alice.must(f"echo 'fence-test: {str(test_fencing).lower()}' >>answers.yaml")
     run_setup(lab)
     set_timing(lab, ", ".join(EMULATION))
 
