@@ -1,5 +1,6 @@
 """Upgrades the packages of two stock hosts under a running VM, as docs/guides/operations/upgrade.md describes."""
 
+import re
 import shutil
 import subprocess
 import time
@@ -7,7 +8,7 @@ from functools import partial
 from itertools import pairwise
 from pathlib import Path
 
-from stack import disk_files, layout, records, stock, stock_faults, vm_faults, volume_faults, wire_bridges
+from stack import disk_files, layout, protections, records, stock, stock_faults, vm_faults, volume_faults, wire_bridges
 from stack.failure_setups import add_witness
 from stack.lab import EMULATION, Lab
 from stack.machine import LabError, Machine
@@ -39,8 +40,9 @@ def share_packages(build: Path) -> None:
 
 
 def hosts(lab: Lab) -> list[Machine]:
-    """The servers, and the witness if it is on."""
-    return [*lab.each(), *([lab.witness] if lab.witness.pid() else [])]
+    """The servers, and the third host if it is a witness instead of the NAS."""
+    is_witness = lab.witness.pid() and lab.witness.run("systemctl is-active had")[0] == 0
+    return [*lab.each(), *([lab.witness] if is_witness else [])]
 
 
 def runs_versions(lab: Lab, versions: dict[str, str]) -> bool:
@@ -85,10 +87,10 @@ def create_cluster(run: Run) -> None:
         set_timing(lab, ", ".join(EMULATION))
 
 
-def create_vm(lab: Lab) -> None:
+def create_vm(lab: Lab, storage: str = "") -> None:
     """The default start timeout is too short for these hosts."""
     image = f"--image /mnt/{lab.guest}.qcow2 --ssh-key {layout.NODE_KEY}.pub"
-    hardware = f"{stock.GUESTS[lab.guest]} --physical-disk /dev/{stock.DISKS[0]} --hypervisor qemu"
+    hardware = f"{stock.GUESTS[lab.guest]} {storage} --hypervisor qemu"
     lab.hactl(lab.alice, f"vm create {VM} {image} {hardware} --no-start", TIMEOUT)
     file = layout.RUN / "cluster.yaml"
     current = lab.hactl(lab.alice, "config show")
@@ -97,16 +99,37 @@ def create_vm(lab: Lab) -> None:
     lab.hactl(lab.alice, f"start {VM} --yes --timeout 10min", TIMEOUT)
 
 
-def before_upgrade(run: Run) -> None:
-    """Creates a cluster and a VM with the older packages of --build. Use it with --keep."""
+def await_vm(run: Run) -> None:
+    run.lab.wait(f"{VM} writes", lambda: writes(VM), run.lab.guest_boot_timeout)
+    stock_faults.recover(run)
+
+
+def create_pair(run: Run) -> None:
+    """Two servers without a NAS, and a VM."""
     lab = run.lab
     lab.boot_fresh_hosts()
     run.say(f"both hosts are up, with version {old_version()}")
     create_cluster(run)
     run.say("the cluster is up")
-    create_vm(lab)
-    lab.wait(f"{VM} writes", lambda: writes(VM), lab.guest_boot_timeout)
-    stock_faults.recover(run)
+    create_vm(lab, f"--physical-disk /dev/{stock.DISKS[0]}")
+    await_vm(run)
+
+
+def drop_written_defaults(lab: Lab) -> None:
+    """A handwritten file or an older setup lacks these keys, so the upgrade has to turn them on."""
+    file = layout.RUN / "cluster.yaml"
+    keys = "|".join(protections.CONFIRMED_DEFAULTS)
+    file.write_text(re.sub(rf", ({keys}): \w+", "", lab.hactl(lab.alice, "config show")))
+    lab.hactl(lab.alice, f"apply {file} --yes", TIMEOUT)
+
+
+def before_upgrade(run: Run) -> None:
+    """Creates a cluster with a NAS, a service and a VM with the older packages of --build. Use it with --keep."""
+    protections.create_cluster(run)
+    run.say(f"the cluster is up, with version {old_version()}")
+    drop_written_defaults(run.lab)
+    create_vm(run.lab)
+    await_vm(run)
 
 
 def identities(lab: Lab) -> dict[str, object]:
@@ -211,7 +234,7 @@ def upgrade_disk_files(run: Run) -> None:
 
 
 def package_upgrade(run: stock_faults.StorageRun) -> None:
-    """The packages of --upgrade-to replace those of --build under a running VM, which then migrates and fails over."""
+    """The packages of --upgrade-to replace those of --build under a running VM. The cluster gains each protection."""
     if run.disk_files:
         upgrade_disk_files(run)
         return
@@ -219,7 +242,12 @@ def package_upgrade(run: stock_faults.StorageRun) -> None:
         await_health(run)
     else:
         before_upgrade(run)
+    before = identities(run.lab)
+    run.say(f"version {old_version()} lacks these protections: {protections.missing(run.lab)}")
     upgrade(run, run.lab.each())
+    protections.require(run)
+    if (after := identities(run.lab)) != before:
+        raise LabError(f"a protection has disturbed a host or the VM: {before} before, {after} afterward")
     migrate_and_fail_over(run)
 
 
@@ -278,7 +306,7 @@ def restart_spare(run: Run, versions: dict[str, str]) -> None:
 def package_upgrade_witness(run: Run) -> None:
     """As package-upgrade, with a witness. Each server loses its power while only alice runs the new version."""
     lab = run.lab
-    before_upgrade(run)
+    create_pair(run)
     add_witness(lab)
     lab.together(lambda node: node.must("sync"), hosts(lab))
     await_versions(run, {node.name: old_version() for node in hosts(lab)})
