@@ -1,5 +1,6 @@
 package ha.model.definition;
 
+import java.util.regex.Pattern;
 import ha.model.NodeName;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.vm.HostReport;
@@ -24,7 +25,8 @@ public record MemoryBudget(
   /** A node's memory is in bytes from this value on: no node has a PiB, or less than a GiB. */
   public static final long MIN_IN_BYTES = 1L << 30;
 
-  private static final long MIB = 1L << 20;
+  private static final Predicate<String> AMOUNT = Pattern.compile("-?\\d{1,18}").asMatchPredicate();
+ private static final long MIB = 1L << 20;
   private static final long RESERVE_BYTES = 64 * MIB;
   private static final int RESERVE_DIVISOR = 64;
 
@@ -128,7 +130,7 @@ public record MemoryBudget(
 
   private static Optional<Long> amount(List<AttributeSet> utilization) {
     return AttributeSet.first(utilization, KIND)
-        .filter(text -> text.matches("-?\\d{1,18}"))
+        .filter(AMOUNT)
         .map(Long::valueOf);
   }
 }

@@ -59,7 +59,7 @@ public final class HostReport {
     String name = utilization(kind, resource);
     return attributes.stream()
         .map(all -> all.getOrDefault(name, ""))
-        .filter(text -> text.matches("[0-9]{1,18}"))
+        .filter(text -> !text.isEmpty() && text.matches("[0-9]{1,18}"))
         .mapToLong(Long::parseLong)
         .max();
   }

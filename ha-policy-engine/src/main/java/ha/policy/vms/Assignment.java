@@ -122,11 +122,9 @@ final class Assignment {
   }
 
   void set(int vm, Choice choice) {
-    if (!choice.equals(chosen[vm])) {
-      count(vm, -1);
-      chosen[vm] = choice;
-      count(vm, 1);
-    }
+    count(vm, -1);
+    chosen[vm] = choice;
+    count(vm, 1);
   }
 
   private void count(int vm, int sign) {

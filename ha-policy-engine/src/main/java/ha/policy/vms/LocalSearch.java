@@ -105,10 +105,12 @@ final class LocalSearch {
       for (int vm = others.nextSetBit(0); vm >= 0; vm = others.nextSetBit(vm + 1)) {
         Choice before = current.of(vm);
         for (Choice choice : current.choicesOf(vm)) {
+          if (choice.equals(before) || (legal && !choice.runs())) {
+            continue;
+          }
           current.set(vm, choice);
           improved |= best.offer();
-          if (!choice.equals(before)
-              && helps(vm, broken, legal)
+          if (helps(vm, broken, legal)
               && (cheapest == null || current.isCheaperThan(cheapestCost))) {
             cheapest = new Change(vm, choice);
             cheapestCost = current.cost();
@@ -140,7 +142,7 @@ final class LocalSearch {
     return wasLegal || follows || current.breaksLessThan(broken);
   }
 
-  /** The partners of the changed VMs, the VMs on a full server, and those to swap a start with. */
+  /** The partners of the changed VMs, the VMs on a full server, and smaller ones to swap with. */
   private BitSet inTheWay(int first) {
     BitSet others = new BitSet();
     BitSet full = new BitSet();
@@ -159,7 +161,11 @@ final class LocalSearch {
     Choice own = current.of(first);
     for (int vm = 0; vm < current.size(); vm++) {
       Choice other = current.of(vm);
-      boolean swaps = own.enters() && other.enters() && other.server() == own.server();
+      boolean swaps =
+          own.enters()
+              && other.enters()
+              && other.server() == own.server()
+              && current.need(vm, own.server()) < current.need(first, own.server());
       if (other.step() != Step.OFF && (swaps || full.get(other.server()))) {
         others.set(vm);
       }

@@ -39,7 +39,7 @@ final class ProcessorTime {
   }
 
   /** The median of the second half of many calls. */
-  private static double median(Runnable call) {
+  static double median(Runnable call) {
     List<Double> all = new ArrayList<>();
     double sum = 0;
     while (all.size() < MAX_CALLS && sum < ENOUGH_NANOS / 1e6) {
