@@ -25,11 +25,6 @@ public final class NftDriver {
     return ToolQuery.text(List.of(PROGRAM, "list table " + TABLE));
   }
 
-  /** For a host without screens. */
-  public static List<String> replaceTable(List<GuardedPort> ports) {
-    return replaceTable(ports, false);
-  }
-
   /**
    * Replaces the table in one transaction, or deletes it if it has nothing to guard. Only the first
    * packet of a connection is examined, so no rule can cut an established one.

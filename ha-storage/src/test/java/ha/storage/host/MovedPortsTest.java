@@ -40,7 +40,8 @@ final class MovedPortsTest {
 
   private String rulesOn(NodeName node) throws Exception {
     return NftDriver.replaceTable(
-            new GuardedPorts(node, new SimulatedHost(), SecretPair.state(leader)).configured())
+            new GuardedPorts(node, new SimulatedHost(), SecretPair.state(leader)).configured(),
+            false)
         .getLast();
   }
 }

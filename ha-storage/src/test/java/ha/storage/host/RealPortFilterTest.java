@@ -84,7 +84,7 @@ final class RealPortFilterTest {
             "sh",
             rules(List.of(InetAddress.ofLiteral("10.1.0.2"), InetAddress.ofLiteral("fd00:1::2"))),
             rules(List.of()),
-            NftDriver.replaceTable(List.of()).getLast());
+            NftDriver.replaceTable(List.of(), false).getLast());
 
     assertThat(output)
         .isEqualTo(

@@ -15,11 +15,10 @@ import java.util.Set;
 
 /** Distinguishes the stops of VMs that a person has asked for from those that need a deadline. */
 record RequestedStops(NodeName self, Definitions definitions, ClusterRecord record) {
-  /** A removed VM is among these, because no command could force its stop. */
   private static final Set<String> WITH_DEADLINE =
-      Set.of("failed", "on-fail", "multiple-active", "quorum", "stop-all-resources", "orphan");
+      Set.of("failed", "on-fail", "multiple-active", "quorum", "stop-all-resources");
 
-  private static final Set<String> REQUESTS = Set.of("target-role", "definition");
+  private static final Set<String> REQUESTS = Set.of("target-role", "definition", "orphan");
 
   boolean include(ResourceId vm, String rule) {
     if (WITH_DEADLINE.contains(rule)

@@ -47,6 +47,7 @@ final class RequestedStopsTest {
   void aStopARestartAndAChangeWait() {
     assertThat(waits("target-role")).isTrue();
     assertThat(waits("definition")).isTrue();
+    assertThat(waits("orphan")).isTrue();
   }
 
   @Test
