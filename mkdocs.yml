@@ -56,6 +56,7 @@ nav:
       - Virtual machines:
           - docs/guides/vms/create-and-change.md
           - docs/guides/vms/migrate-and-stop.md
+          - docs/guides/vms/balance.md
           - docs/guides/vms/images.md
           - docs/guides/vms/uefi-and-tpm.md
           - docs/guides/vms/snapshots.md

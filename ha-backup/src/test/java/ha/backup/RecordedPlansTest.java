@@ -33,6 +33,7 @@ import ha.model.volume.VolumeFileSystem;
 import ha.model.volume.VolumeSnapshot;
 import ha.testing.GoldenFiles;
 import ha.vm.InlineVmFixture;
+import ha.vm.move.VmMarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,6 +133,14 @@ final class RecordedPlansTest {
       case PATCH ->
           new VolumeRequest.PatchServers(
               List.of(TestLeader.ALICE, BOB), PatchDetail.PatchMode.UPDATE);
+      case RETURN_VMS -> {
+        leader.commit(List.of(VmMarks.HOME.set(WEB, BOB, leader.now)));
+        yield new VolumeRequest.ReturnVms(BOB);
+      }
+      case BALANCE_VMS -> {
+        leader.balancing.put(WEB, BOB);
+        yield new VolumeRequest.BalanceVms(Optional.empty());
+      }
       case DRILL -> drill();
       case REHEARSAL -> new VolumeRequest.Rehearse();
       case REPLACE_SERVER -> new VolumeRequest.ReplaceServer(BOB, Optional.of("/dev/sdb"));

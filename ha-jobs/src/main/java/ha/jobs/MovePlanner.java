@@ -7,8 +7,10 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.FaultId;
 import ha.model.message.Fix;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 
 /** Asks the scheduler whether VMs can change their servers without an interruption. */
 public interface MovePlanner {
@@ -58,6 +60,29 @@ public interface MovePlanner {
   /** The state of the node's fence devices. */
   default FenceChecks fenceChecks(NodeName node) {
     return new FenceChecks(node, List.of(), List.of());
+  }
+
+  /** True if the server has a critical hardware fault, or VMs were evacuated from it. */
+  default boolean isFailing(NodeName node) {
+    return false;
+  }
+
+  /** True while VMs are about to leave failing hardware. */
+  default boolean isEvacuating() {
+    return false;
+  }
+
+  /**
+   * The VM and those that must migrate with it. Refuses if they do not fit, would break a rule, or
+   * would not stay there.
+   */
+  default List<ResourceId> together(ResourceId vm, NodeName target) throws Refusal {
+    return List.of(vm);
+  }
+
+  /** The migrations that even out the load, in an order in which each one fits. */
+  default SequencedMap<ResourceId, NodeName> balance(BalanceGoal goal) {
+    return new LinkedHashMap<>();
   }
 
   /** Refuses if a service would stay down after the loss of the node. */

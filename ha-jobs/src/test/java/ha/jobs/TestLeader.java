@@ -34,9 +34,11 @@ import ha.model.yaml.syntax.FindingCode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,6 +73,8 @@ public final class TestLeader {
   public final Set<NodeName> inMaintenance = new TreeSet<>();
   public final Map<List<Object>, ResourceStatus.State> states = new HashMap<>();
   public final List<MovePlanner.ClusterFault> faults = new ArrayList<>();
+  public final SequencedMap<ResourceId, NodeName> balancing = new LinkedHashMap<>();
+  public boolean evacuating;
   public Instant now = Instant.parse("2026-01-01T00:00:00Z");
   public int format = Integer.MAX_VALUE;
   public String author = "root@alice";
@@ -148,6 +152,22 @@ public final class TestLeader {
     @Override
     public List<MovePlanner.ClusterFault> faults() {
       return faults;
+    }
+
+    @Override
+    public boolean isEvacuating() {
+      return evacuating;
+    }
+
+    @Override
+    public SequencedMap<ResourceId, NodeName> balance(BalanceGoal goal) {
+      SequencedMap<ResourceId, NodeName> allowed = new LinkedHashMap<>(balancing);
+      allowed
+          .entrySet()
+          .removeIf(move ->
+              !goal.servers().contains(move.getValue())
+                  || !goal.allows().test(move.getKey(), move.getValue()));
+      return allowed;
     }
 
     @Override

@@ -22,6 +22,7 @@ public record PlannedChange(
     CREATE_VM("add the VM %s"),
     RENAME_VM("rename %s to %s"),
     STOP_VM("shut down %s"),
+    MIGRATE_VM("migrate %s live to %s"),
     REMOVE_VM("remove the VM %s"),
     CREATE_DISK("create the disk '%2$s' of %1$s"),
     ATTACH_DISK("attach the disk '%2$s' to %1$s, with its data"),

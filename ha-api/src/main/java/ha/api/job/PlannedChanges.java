@@ -8,6 +8,7 @@ import ha.model.job.BackupDetail;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobStep;
+import ha.model.job.MigrationDetail;
 import ha.model.job.PruneDetail;
 import ha.model.job.ReplicaMove;
 import ha.model.job.RestoreDetail;
@@ -66,6 +67,7 @@ public final class PlannedChanges {
           Map.entry(JobAction.DELETE_BACKUPS, (all, _) -> all.addPrune()),
           Map.entry(JobAction.RECORD_VM, (all, _) -> all.addNewRecord()),
           Map.entry(JobAction.STOP_VM, (all, _) -> all.addStop()),
+          Map.entry(JobAction.REQUEST_MIGRATION, PlannedChanges::addMigration),
           Map.entry(JobAction.STOP_USER, (all, _) -> all.addStop()),
           Map.entry(
               JobAction.REMOVE_VM,
@@ -169,6 +171,11 @@ public final class PlannedChanges {
             disk.name());
       }
     }
+  }
+
+  private void addMigration(JobStep step) {
+    MigrationDetail detail = plan.detail(MigrationDetail.class).orElseThrow();
+    addVm(PlannedChangeKind.MIGRATE_VM, step.vm(), detail.target(step.vm()).value());
   }
 
   private void addStop() {

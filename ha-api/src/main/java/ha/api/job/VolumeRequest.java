@@ -489,6 +489,24 @@ public sealed interface VolumeRequest {
     }
   }
 
+  /** The leader's request to return the VMs that a standby has moved off this server. */
+  record ReturnVms(NodeName node) implements VolumeRequest {}
+
+  /** Evens out the load by live migration. The receiving daemon fills in {@code cpu}. */
+  record BalanceVms(Optional<CpuUsage> cpu) implements VolumeRequest {}
+
+  /**
+   * The measured CPU load.
+   *
+   * @param usedShares the average share of its own CPUs that each VM has used, from 0 to 1
+   */
+  record CpuUsage(SortedMap<NodeName, Long> serverCpus, SortedMap<ResourceId, Double> usedShares) {
+    public CpuUsage {
+      serverCpus = FixedMap.copyOf(serverCpus);
+      usedShares = FixedMap.copyOf(usedShares);
+    }
+  }
+
   /** Rehearses a failover. An answer without a job has the cause as a warning. */
   record Rehearse() implements VolumeRequest {}
 

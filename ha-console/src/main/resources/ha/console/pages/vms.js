@@ -14,6 +14,7 @@ import { offer } from "../parts/offer.js";
 import { heading, panel } from "../parts/panel.js";
 import { useUsage } from "../parts/usage.js";
 import { RestoreAnyVm } from "../parts/vm-backups.js";
+import { balanceButton } from "../parts/vm-balance.js";
 import { CreateVm } from "../parts/vm-create.js";
 import { importButton } from "../parts/vm-import.js";
 import { VmList } from "../parts/vm-list.js";
@@ -38,6 +39,7 @@ export function Vms({ status }) {
       "The Xen and KVM guests that the cluster manages.",
       jobButton("Create", "Create a VM", CreateVm, {}),
       importButton(),
+      status.nodes.length - status.witnesses.length > 1 && balanceButton(),
     ),
     panel("VMs", VmList, {
       status,

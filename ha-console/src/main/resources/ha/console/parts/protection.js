@@ -6,6 +6,7 @@ import { ago } from "../base/time.js";
 import { alertTestButton } from "./alert-test.js";
 import { advice, codeTag } from "./offer.js";
 import { signed } from "./signs.js";
+import { balanceButton } from "./vm-balance.js";
 
 const MAX_NAMED = 5;
 const MAX_ITEMS = 5;
@@ -33,6 +34,7 @@ export const explanation = ({ text, code, fixes }) => [
   codeTag(code),
   fixes.map((fix, i) => el("span.aside", i > 0 && "Or: ", advice(fix))),
   code === "alert-delivery-not-tested" && el("span.tools", alertTestButton()),
+  code === "vms-unbalanced" && el("span.tools", balanceButton()),
 ];
 
 /** @param {{ verdict: VmVerdict }} props */

@@ -5,6 +5,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.event.ClusterEvents;
 import ha.model.hardware.HardwareSettings;
+import ha.model.job.Job;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.HistoryEvent;
 import ha.model.ledger.LedgerEntry;
@@ -45,7 +46,8 @@ public record EvacuationHistory(ClusterRecord record, HardwareSettings settings)
   /** Why earlier moves of the VM rule out this one. */
   Optional<String> objection(OperatorOverride.Move move, EvacuationCause cause, Instant now) {
     for (HistoryEvent event : record.history().reversed()) {
-      if (!event.field("key").equals(move.key())) {
+      // The move of an automatic job is neither an evacuation nor a person's decision.
+      if (!event.field("key").equals(move.key()) || event.author().startsWith(Job.DAEMON)) {
         continue;
       }
       boolean automatic = event.author().equals(LedgerEntry.CLUSTER);

@@ -23,6 +23,7 @@ public final class OptionNames {
     public static final String PRIVATE_MIGRATION_NETWORK = "private-migration-network";
     public static final String RESYNC_MIN_RATE = "resync-min-rate";
     public static final String REHEARSAL = "rehearsal";
+    public static final String AUTO_BALANCE = "auto-balance";
     public static final String RESYNC_MAX_RATE = "resync-max-rate";
     public static final String HARDWARE_MONITORING = "hardware-monitoring";
     public static final String HARDWARE_INTERVAL = "hardware-interval";

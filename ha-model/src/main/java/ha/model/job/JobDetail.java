@@ -10,6 +10,7 @@ public sealed interface JobDetail
         DrillDetail,
         ExportDetail,
         ImageDetail,
+        MigrationDetail,
         PatchDetail,
         PruneDetail,
         RehearsalDetail,

@@ -97,7 +97,9 @@ public record JobPlan(
     EXPORT_VM,
     RENAME_VM,
     REHEARSAL,
-    REPLACE_SERVER
+    REPLACE_SERVER,
+    RETURN_VMS,
+    BALANCE_VMS
   }
 
   /** Such as {@code volume create web}. */

@@ -9,6 +9,7 @@ import ha.vm.drill.RehearsalJobs;
 import ha.vm.export.ExportJobs;
 import ha.vm.image.ImageJobs;
 import ha.vm.job.VmNames;
+import ha.vm.move.MigrationJobs;
 import ha.vm.plan.VmJobTypes;
 import ha.vm.reboot.PatchJobs;
 import ha.vm.replace.ReplacementJobs;
@@ -25,6 +26,7 @@ public final class VmFeature {
               ImageJobs.TYPES,
               SnapshotJobs.TYPES,
               PatchJobs.TYPES,
+              MigrationJobs.TYPES,
               ReplacementJobs.TYPES,
               DrillJobs.TYPES,
               RehearsalJobs.TYPES,

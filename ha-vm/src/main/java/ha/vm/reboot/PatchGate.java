@@ -1,7 +1,6 @@
 package ha.vm.reboot;
 
 import ha.api.Refusal;
-import ha.jobs.JobContext;
 import ha.jobs.LeaderStep;
 import ha.jobs.MovePlanner.ClusterFault;
 import ha.model.NodeName;
@@ -13,7 +12,6 @@ import ha.model.job.JobStep;
 import ha.model.job.PatchDetail;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.HistoryEvent;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +21,6 @@ import java.util.Optional;
  * reach neither the VMs nor the next server.
  */
 record PatchGate(ServerWaits waits) {
-  /** A server that has just rejoined has not reported its faults yet. */
-  private static final Duration FIRST_CHECKS = Duration.ofMinutes(1);
-
-  /** A check can be deferred for 3 minutes. One that never finishes does not stop the job. */
-  private static final Duration LATE_CHECKS = Duration.ofMinutes(4);
-
   /** Like {@link ServerWaits#isReady}, so the warnings of a boot have time to end. */
   boolean isOpen(ServerWaits.ClusterCondition condition) throws Refusal {
     requireNoIncident();
@@ -36,7 +28,7 @@ record PatchGate(ServerWaits waits) {
     if (rebooted.isEmpty()) {
       return waits.isReady(condition);
     }
-    return rebooted.stream().noneMatch(this::hasJustJoined)
+    return rebooted.stream().noneMatch(waits.redundancy()::hasJustJoined)
         && waits.isReady(() -> {
           requireNoNewFault(rebooted.getLast());
           condition.require();
@@ -50,13 +42,6 @@ record PatchGate(ServerWaits waits) {
         .filter(step -> step.action() == JobAction.WAIT_FOR_NODE)
         .map(JobStep::server)
         .toList();
-  }
-
-  private boolean hasJustJoined(NodeName node) {
-    JobContext context = waits.context();
-    Duration online = Duration.between(context.record().node(node).since(), context.at()).abs();
-    return online.compareTo(FIRST_CHECKS) < 0
-        || (online.compareTo(LATE_CHECKS) < 0 && context.moves().hasPendingChecks());
   }
 
   private void requireNoNewFault(NodeName server) throws Refusal {

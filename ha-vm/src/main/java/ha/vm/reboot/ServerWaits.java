@@ -18,12 +18,14 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.vm.VmOperation;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The waits and the migrations of a job that takes servers down. */
 public record ServerWaits(JobContext context, Job job) {
@@ -110,7 +112,7 @@ public record ServerWaits(JobContext context, Job job) {
 
   /** Without one of the servers, a migration or another job may never end. */
   private boolean mustWait() throws Refusal {
-    requireNoFailedMigration();
+    requireNoFailedMigration(_ -> true, job.started());
     return context.members().containsAll(context.definitions().servers())
         && (!context.settled() || context.locks().blocker(job).isPresent());
   }
@@ -160,9 +162,12 @@ public record ServerWaits(JobContext context, Job job) {
     return end.job().state() == JobState.DONE ? end.liftOwnOverrides() : List.of();
   }
 
-  private void requireNoFailedMigration() throws Refusal {
+  /** Refuses if a migration of one of these VMs has failed since then. */
+  public void requireNoFailedMigration(Predicate<ResourceId> vms, Instant since) throws Refusal {
     for (ClusterRecord.FailureFact failure : context.record().failures()) {
-      if (failure.operation().startsWith("migrate_") && !failure.last().isBefore(job.started())) {
+      if (failure.operation().startsWith("migrate_")
+          && vms.test(failure.resource())
+          && !failure.last().isBefore(since)) {
         throw LeaderStep.failure(
             "the migration of %s failed on %s: %s"
                 .formatted(failure.resource(), failure.node(), failure.exitReason()));

@@ -175,6 +175,11 @@ public final class ServerJobFixture implements MovePlanner {
   }
 
   @Override
+  public boolean isEvacuating() {
+    return leader.evacuating;
+  }
+
+  @Override
   public void requireSpare(NodeName node) throws Refusal {
     if (!hasSpare) {
       throw MovePlanner.notRedundant("no server could take over");

@@ -45,7 +45,9 @@ public record StandbyCommands(Context context) {
   /** {@code hactl unstandby}. */
   @Command(
       name = "unstandby",
-      description = "Take a node out of standby, so that it can run resources again.")
+      description =
+          "Take a node out of standby, so that it can run resources again. The VMs that the standby"
+              + " has moved return by live migration.")
   public final class Unstandby implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
@@ -68,7 +70,11 @@ public record StandbyCommands(Context context) {
                 + " configuration");
       }
       return found.filter(n -> n.standing() == Standing.MEMBER).isPresent()
-          ? new Verdict(true, node + " can run resources again")
+          ? new VmReturn(
+                  context,
+                  node,
+                  Optional.of(options.timeout()).filter(_ -> options.hasOwnTimeout()))
+              .await(status)
           : new Verdict(true, node + " can run resources again when it is back online");
     }
   }

@@ -62,7 +62,7 @@ public final class RequestOptions {
   }
 
   /** Falls back to the default, because picocli does not set options that a command lacks. */
-  boolean hasOwnTimeout() {
+  public boolean hasOwnTimeout() {
     return !timeout.originalStringValues().isEmpty();
   }
 

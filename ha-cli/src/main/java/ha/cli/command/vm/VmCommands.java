@@ -56,6 +56,7 @@ public record VmCommands(Context context) {
         new ConvertVmCommand(),
         new ResizeVmCommand(context),
         new ExportVmCommand(context),
+        new BalanceVmsCommand(context),
         new CloneVmCommand(context),
         new RenameVmCommand(context),
         new RemoveVmCommand(context),

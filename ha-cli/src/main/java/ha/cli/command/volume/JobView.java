@@ -271,6 +271,8 @@ final class JobView {
       case REPLACE_SERVER ->
           ReplacementDetail.of(job).server() + " is a member, and has its replicas";
       case DRILL -> "the drill has passed; for its report, run: hactl drill --report";
+      case RETURN_VMS -> "the return has finished";
+      case BALANCE_VMS -> "the balancing has finished";
       case REHEARSAL -> "the rehearsal has passed";
       case EXPORT_VM -> exported(job.plan().detail(ExportDetail.class).orElseThrow());
       case REMOVE -> name + removed(job.plan());

@@ -62,7 +62,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         requireNotExpired(set.override());
       }
     }
-    return accepted;
+    return new VmIntentions(situation, definitions).addTo(accepted, order);
   }
 
   private void requireNotExpired(OperatorOverride override) throws Refusal {

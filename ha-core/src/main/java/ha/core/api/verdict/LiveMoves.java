@@ -11,15 +11,21 @@ import ha.api.VerdictCode;
 import ha.api.VerdictReason;
 import ha.api.VmVerdict;
 import ha.api.VolumeError;
+import ha.core.api.status.EvacuationStatus;
 import ha.core.api.status.FenceView;
+import ha.core.api.status.HardwareProblems;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.PlanSummaries;
+import ha.core.balance.VmBalancer;
 import ha.core.controller.plan.Decider;
+import ha.core.controller.plan.EvacuationGuard;
 import ha.core.controller.plan.PlanInputs;
 import ha.core.evacuation.MigrationCheck;
+import ha.jobs.BalanceGoal;
 import ha.jobs.MovePlanner;
 import ha.jobs.MovePlanner.ClusterFault;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.MigrationVolumes;
@@ -29,9 +35,14 @@ import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
+import ha.policy.Scheduler;
+import ha.policy.vms.VmLayout;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -94,6 +105,81 @@ public final class LiveMoves implements MovePlanner {
     if (risk.isPresent()) {
       throw MovePlanner.notRedundant(risk.get().text());
     }
+  }
+
+  @Override
+  public boolean isFailing(NodeName node) {
+    return status().problems().stream()
+            .anyMatch(one ->
+                one.is(HardwareProblems.HardwareCritical.class)
+                    && one.node().equals(Optional.of(node)))
+        || view.record().overrides().stream()
+            .anyMatch(fact ->
+                fact.override() instanceof OperatorOverride.Move move
+                    && move.evacuates()
+                    && move.from().equals(Optional.of(node)));
+  }
+
+  @Override
+  public boolean isEvacuating() {
+    return status().problems().stream()
+        .anyMatch(one -> one.is(EvacuationStatus.EvacuationPending.class));
+  }
+
+  @Override
+  public List<ResourceId> together(ResourceId vm, NodeName target) throws Refusal {
+    List<ResourceId> vms = definitions.vms().containsKey(vm) ? partners(vm, target) : List.of(vm);
+    Plan plan = inputs(vms.stream().map(one -> move(one, target)).toList()).decide(decider);
+    Set<ResourceId> interrupted = EvacuationGuard.interrupted(plan, definitions);
+    interrupted.removeAll(EvacuationGuard.interrupted(view.plan(), definitions));
+    if (!interrupted.isEmpty()) {
+      throw MovePlanner.notRedundant("the move would stop or restart " + Phrases.all(interrupted));
+    }
+    return vms;
+  }
+
+  private List<ResourceId> partners(ResourceId vm, NodeName target) throws Refusal {
+    VmLayout layout = layout(view, definitions);
+    if (target.equals(layout.running().get(vm))) {
+      return List.of(vm);
+    }
+    return layout.moves().stream()
+        .filter(move -> move.vms().contains(vm) && move.to().equals(target))
+        .map(VmLayout.Move::vms)
+        .findFirst()
+        .orElseThrow(() ->
+            MovePlanner.notRedundant(
+                "its memory, a rule, a preference or its state keeps it where it is; run: hactl"
+                    + " explain "
+                    + vm));
+  }
+
+  /** The risks are costly to find, so only the chosen migrations are checked. */
+  @Override
+  public SequencedMap<ResourceId, NodeName> balance(BalanceGoal goal) {
+    VmLayout layout = layout(view, definitions);
+    Set<Map.Entry<ResourceId, NodeName>> risky = new HashSet<>();
+    BalanceGoal safe = goal.except((vm, target) -> risky.contains(Map.entry(vm, target)));
+    while (true) {
+      SequencedMap<ResourceId, NodeName> targets = new LinkedHashMap<>();
+      int known = risky.size();
+      for (VmLayout.Move move : VmBalancer.choose(layout, safe)) {
+        for (ResourceId vm : move.vms()) {
+          targets.put(vm, move.to());
+          if (risk(vm, move.from(), move.to()).isPresent()) {
+            risky.add(Map.entry(vm, move.to()));
+          }
+        }
+      }
+      if (risky.size() == known) {
+        return targets;
+      }
+    }
+  }
+
+  static VmLayout layout(ApiView view, Definitions definitions) {
+    PlanInputs inputs = PlanSummaries.inputsAfter(List.of(), definitions, view);
+    return Scheduler.layout(inputs.definitions(), inputs.snapshot(), inputs.at());
   }
 
   @Override
@@ -173,8 +259,11 @@ public final class LiveMoves implements MovePlanner {
         || !decision.to().equals(Optional.of(target))) {
       return Optional.of(check.whyItStays(plan, target));
     }
-    NodeName source = decision.from().orElseThrow();
-    return check
+    return risk(vm, decision.from().orElseThrow(), target).or(() -> check.failingStart(inputs));
+  }
+
+  private Optional<String> risk(ResourceId vm, NodeName source, NodeName target) {
+    return check(vm)
         .mayRestart()
         .or(() ->
             view.record()
@@ -188,8 +277,7 @@ public final class LiveMoves implements MovePlanner {
         .or(() ->
             ClusterVerdict.risksOfMove(view, status(), vm, target).stream()
                 .findFirst()
-                .map(VerdictReason::text))
-        .or(() -> check.failingStart(inputs));
+                .map(VerdictReason::text));
   }
 
   private static OperatorOverride move(ResourceId vm, NodeName target) {

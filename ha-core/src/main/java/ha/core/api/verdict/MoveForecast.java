@@ -29,14 +29,16 @@ import java.util.TreeMap;
  * status uses the result of a background task.
  *
  * @param readiness absent if there is no prediction
+ * @param balancing the advice to balance the VMs
  */
 public record MoveForecast(
     Optional<FailoverReadiness> readiness,
     Map<ResourceId, PredictedMove> failovers,
     Map<ResourceId, PredictedMove> migrations,
+    Optional<VerdictReason> balancing,
     boolean outdated) {
   public static final MoveForecast NONE =
-      new MoveForecast(Optional.empty(), Map.of(), Map.of(), false);
+      new MoveForecast(Optional.empty(), Map.of(), Map.of(), Optional.empty(), false);
 
   static final String CHANGED = "the cluster has changed since the last check";
 
@@ -50,11 +52,16 @@ public record MoveForecast(
         .map(PredictedMove::source)
         .distinct()
         .forEach(source -> migrations.putAll(migrations(source, view, decider.withoutWitnesses())));
-    return new MoveForecast(Optional.of(predicted.readiness()), predicted.vms(), migrations, false);
+    return new MoveForecast(
+        Optional.of(predicted.readiness()),
+        predicted.vms(),
+        migrations,
+        BalanceAdvice.of(view, view.definitions().orElseThrow()),
+        false);
   }
 
   public MoveForecast asOutdated() {
-    return new MoveForecast(readiness, failovers, migrations, true);
+    return new MoveForecast(readiness, failovers, migrations, Optional.empty(), true);
   }
 
   /** Safety rule S17. A known risk stays visible, so that its alert is not resolved. */

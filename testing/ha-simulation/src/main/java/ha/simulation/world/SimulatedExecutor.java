@@ -230,11 +230,15 @@ final class SimulatedExecutor {
       return;
     }
     String attribute = PromotionScore.attribute(action.resource());
+    // The agent of a managed volume gives replicas that are in sync the same score.
+    ResourceId base = new ResourceId(action.resource().base());
+    String unpromoted = daemon.core().controller().record().volume(base).isPresent() ? "10" : "5";
     Optional<String> score =
         switch (action.operation()) {
-          case "start", "demote" -> Optional.of("5");
+          case "start", "demote" -> Optional.of(unpromoted);
           case "promote" -> Optional.of("10");
-          case "monitor" -> Optional.of(outcome.is(OcfExitCode.RUNNING_PROMOTED) ? "10" : "5");
+          case "monitor" ->
+              Optional.of(outcome.is(OcfExitCode.RUNNING_PROMOTED) ? "10" : unpromoted);
           default -> Optional.empty();
         };
     boolean up = outcome.isOk() || outcome.is(OcfExitCode.RUNNING_PROMOTED);
