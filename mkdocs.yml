@@ -56,6 +56,7 @@ nav:
       - Virtual machines:
           - docs/guides/vms/create-and-change.md
           - docs/guides/vms/migrate-and-stop.md
+          - docs/guides/vms/placement.md
           - docs/guides/vms/balance.md
           - docs/guides/vms/images.md
           - docs/guides/vms/uefi-and-tpm.md
@@ -168,3 +169,4 @@ nav:
           - docs/development/adr/0012-snapshots-below-drbd.md
           - docs/development/adr/0013-the-last-server.md
           - docs/development/adr/0014-differential-backups.md
+          - docs/development/adr/0015-vm-placement.md
