@@ -133,14 +133,8 @@ final class RecordedPlansTest {
       case PATCH ->
           new VolumeRequest.PatchServers(
               List.of(TestLeader.ALICE, BOB), PatchDetail.PatchMode.UPDATE);
-      case RETURN_VMS -> {
-        leader.commit(List.of(VmMarks.HOME.set(WEB, BOB, leader.now)));
-        yield new VolumeRequest.ReturnVms(BOB);
-      }
-      case BALANCE_VMS -> {
-        leader.balancing.put(WEB, BOB);
-        yield new VolumeRequest.BalanceVms(Optional.empty());
-      }
+      case RETURN_VMS -> returnToBob();
+      case BALANCE_VMS -> balanceToBob();
       case DRILL -> drill();
       case REHEARSAL -> new VolumeRequest.Rehearse();
       case REPLACE_SERVER -> new VolumeRequest.ReplaceServer(BOB, Optional.of("/dev/sdb"));
@@ -191,6 +185,16 @@ final class RecordedPlansTest {
       case SYNC_IMAGE -> new VolumeRequest.SyncImage(image(), BOB, false);
       case REMOVE_IMAGE -> new VolumeRequest.RemoveImage(image());
     };
+  }
+
+  private VolumeRequest returnToBob() {
+    leader.commit(List.of(VmMarks.HOME.set(WEB, BOB, leader.now)));
+    return new VolumeRequest.ReturnVms(BOB);
+  }
+
+  private VolumeRequest balanceToBob() {
+    leader.balancing.put(WEB, BOB);
+    return new VolumeRequest.BalanceVms(Optional.empty());
   }
 
   private static VolumeRequest drill() {

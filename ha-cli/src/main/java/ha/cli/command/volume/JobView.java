@@ -237,12 +237,7 @@ final class JobView {
       case ADD_IMAGE, SYNC_IMAGE, REMOVE_IMAGE -> imageDone(job);
       case RESTORE -> RestoreView.restored(name, job.plan());
       case TEST_RESTORE -> RestoreView.tested(job);
-      case CHANGE_VM ->
-          name
-              + " was changed"
-              + (job.result().pending().isEmpty()
-                  ? ""
-                  : ", but some changes are pending: " + String.join("; ", job.result().pending()));
+      case CHANGE_VM -> name + " was changed" + pending(job.result().pending());
       case CONVERT_VM -> name + " is now in the section 'vms' of the configuration";
       case ADOPT_VM -> name + " is now managed by the cluster";
       case RENAME_VM -> "the VM is now named " + name;
@@ -292,6 +287,10 @@ final class JobView {
                 ". To delete the old replica on %s, run: hactl volume remove %s"
                     .formatted(step.nodes().getFirst(), step.volume()))
             .orElse("");
+  }
+
+  private static String pending(List<String> changes) {
+    return changes.isEmpty() ? "" : ", but some changes are pending: " + String.join("; ", changes);
   }
 
   private static String removed(JobPlan plan) {

@@ -15,7 +15,7 @@ import ha.vm.move.VmMarks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Offers {@code hactl vm balance}, typically after a failover. It does not question where a person
@@ -35,7 +35,7 @@ final class BalanceAdvice {
         VmBalancer.choose(
             LiveMoves.layout(view, definitions),
             new BalanceGoal(
-                Set.copyOf(definitions.servers()),
+                new TreeSet<>(definitions.servers()),
                 (vm, target) -> !VmMarks.LEFT.isSet(vm, target, view.record()),
                 Map.of(),
                 Map.of(),
