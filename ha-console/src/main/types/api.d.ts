@@ -190,7 +190,7 @@ type OperatorOverride = { expires?: Instant | null } & (
   | { type: "Standby" | "NodeMaintenance" | "FenceWanted"; node: string }
   | { type: "ClusterMaintenance" }
   | { type: "TargetRole"; resource: string; role: string }
-  | { type: "Unmanaged" | "Restart"; resource: string }
+  | { type: "Unmanaged" | "Restart" | "Displacement"; resource: string }
   | { type: "Move"; evacuation?: boolean; resource: string; to: string | null }
   | { type: "ReplicaBehind"; resource: string; node: string }
   | { type: "ClusterShutdown" }

@@ -1,8 +1,10 @@
 package ha.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -38,6 +40,8 @@ public record FailoverReadiness(Survival verdict, List<PredictedLoss> losses, St
    *     no other node is allowed
    * @param reason for the first affected resource, or else for the first frozen one
    * @param frozen resources on the other nodes whose writes would be suspended
+   * @param displaced VMs on the other nodes that would be stopped for one with a higher priority;
+   *     they are also affected or expendable
    */
   public record PredictedLoss(
       NodeName node,
@@ -45,11 +49,13 @@ public record FailoverReadiness(Survival verdict, List<PredictedLoss> losses, St
       List<ResourceId> affected,
       List<ResourceId> expendable,
       String reason,
-      List<ResourceId> frozen) {
+      List<ResourceId> frozen,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ResourceId> displaced) {
     public PredictedLoss {
       affected = List.copyOf(affected);
       expendable = List.copyOf(expendable);
       frozen = List.copyOf(frozen);
+      displaced = List.copyOf(displaced);
     }
 
     public PredictedLoss(
@@ -58,23 +64,29 @@ public record FailoverReadiness(Survival verdict, List<PredictedLoss> losses, St
         List<ResourceId> affected,
         List<ResourceId> expendable,
         String reason) {
-      this(node, verdict, affected, expendable, reason, List.of());
+      this(node, verdict, affected, expendable, reason, List.of(), List.of());
     }
 
     /** The same loss if it also freezes these resources, which is always a risk. */
     public PredictedLoss freezing(List<ResourceId> resources, String cause) {
       return verdict == Survival.AT_RISK
-          ? new PredictedLoss(node, verdict, affected, expendable, reason, resources)
-          : new PredictedLoss(node, Survival.AT_RISK, List.of(), expendable, cause, resources);
+          ? new PredictedLoss(node, verdict, affected, expendable, reason, resources, displaced)
+          : new PredictedLoss(
+              node, Survival.AT_RISK, List.of(), expendable, cause, resources, displaced);
     }
 
     private String harm() {
-      String down = Phrases.few(affected, MAX_NAMED, ", ") + " would stay down";
-      if (frozen.isEmpty()) {
-        return down;
+      List<String> parts = new ArrayList<>();
+      add(affected.stream().filter(id -> !displaced.contains(id)).toList(), "stay down", parts);
+      add(displaced, "be stopped for a VM with a higher priority", parts);
+      add(frozen, "freeze", parts);
+      return String.join(", and ", parts);
+    }
+
+    private static void add(List<ResourceId> resources, String harm, List<String> parts) {
+      if (!resources.isEmpty()) {
+        parts.add(Phrases.few(resources, MAX_NAMED, ", ") + " would " + harm);
       }
-      String freeze = Phrases.few(frozen, MAX_NAMED, ", ") + " would freeze";
-      return affected.isEmpty() ? freeze : down + ", and " + freeze;
     }
 
     public String text() {

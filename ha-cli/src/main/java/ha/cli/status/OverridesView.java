@@ -49,6 +49,7 @@ record OverridesView(ClusterStatus status, Supplier<ZoneId> zone) {
       case OperatorOverride.Move o ->
           (o.evacuates() ? "evacuate " : "move ") + o.resource() + target(o);
       case OperatorOverride.Restart o -> "restart " + o.resource();
+      case OperatorOverride.Displacement o -> "stop " + o.resource() + " for a higher priority";
       case OperatorOverride.Ticket o ->
           "ticket " + o.ticket() + (o.standby() ? " granted, on standby" : " granted to this site");
       case OperatorOverride.FenceWanted o -> "fence " + o.node();

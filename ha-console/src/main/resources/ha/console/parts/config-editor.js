@@ -155,6 +155,7 @@ export function Review({ change, showLine, onApplied }) {
       yaml: answer.kept?.yaml ?? yaml,
       removeVms: losses.filter((loss) => loss.kind === "VM").map((loss) => loss.name),
       allowLoss: losses.filter((loss) => loss.kind !== "VM").map((loss) => loss.name),
+      displace: answer.plan.leftOff?.filter((off) => off.displaced).map((off) => off.vm),
     }).then(
       (result) => {
         const error = firstError(result);

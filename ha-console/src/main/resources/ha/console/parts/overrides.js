@@ -38,6 +38,8 @@ function read(o) {
       };
     case "Restart":
       return { what: [resourceLink(o.resource), " is being restarted"] };
+    case "Displacement":
+      return { what: [resourceLink(o.resource), " makes room for a VM with a higher priority"] };
     case "FenceWanted":
       return { what: [nodeLink(o.node), " is waiting to be fenced"] };
     case "ReplicaBehind":

@@ -99,7 +99,7 @@ export function room(status, { spareMemoryBytes: memory, spareDiskBytes: disk })
   if (memory == null)
     return signed(
       "off",
-      "The room for another VM is unknown until all servers report their memory",
+      "The room for another VM is unknown until the servers are available and report their memory",
     );
   if (memory <= 0 || full)
     return signed(

@@ -28,7 +28,6 @@ import ha.core.api.replica.ReplicaHandler;
 import ha.core.api.replica.WritingAlone;
 import ha.core.api.request.LeaderlessRequests;
 import ha.core.api.request.MoveTarget;
-import ha.core.api.request.OperatorRequestHandler;
 import ha.core.api.request.PromisedMigrations;
 import ha.core.api.request.VmRequestGuard;
 import ha.core.api.status.FenceView;
@@ -231,10 +230,8 @@ record CoreRequest<Q extends Record>(
       return new LeaderlessRequests(view, author()).handle(order);
     }
     Definitions definitions = view.definitions().orElseThrow(() -> noConfiguration(Kind.REFUSED));
-    CallResult.ToCommit accepted =
-        new OperatorRequestHandler(view, definitions, author()).handle(order);
     VmRequestGuard guard = new VmRequestGuard(view, definitions, decider);
-    guard.check(order, accepted.entries());
+    CallResult.ToCommit accepted = guard.accept(order, author());
     return guard.announce(
         request,
         PromisedMigrations.addTo(
@@ -245,8 +242,7 @@ record CoreRequest<Q extends Record>(
     require(AccessControl.of(order));
     Definitions definitions = view.requireLeader();
     List<LedgerEntry> entries =
-        new OperatorRequestHandler(view, definitions, author()).handle(order).entries();
-    new VmRequestGuard(view, definitions, decider).check(order, entries);
+        new VmRequestGuard(view, definitions, decider).accept(order, author()).entries();
     Plan plan = PlanSummaries.planAfter(entries, definitions, view, decider);
     PlanSummary summary = PlanSummaries.of(plan, view, Optional.of(order));
     SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(plan, view);

@@ -18,23 +18,39 @@ import ha.api.OrderRequest;
 import ha.api.PlanSummary;
 import ha.api.Refusal;
 import ha.api.RequestError;
+import ha.api.ResourceStatus;
+import ha.api.job.JobMessages;
+import ha.api.job.PlannedChanges;
+import ha.api.job.VolumeRequest;
 import ha.core.api.ApiHandler;
 import ha.core.api.Precondition;
 import ha.core.api.config.ApplyHandler;
+import ha.core.api.config.JobFeatures;
+import ha.core.api.request.VmJobGuard;
+import ha.core.api.verdict.ClusterVerdict;
+import ha.core.api.verdict.MoveForecast;
 import ha.core.api.view.ApiView;
+import ha.core.api.view.PreviewedPlan;
 import ha.core.call.ApiCall;
 import ha.core.call.ApiEffect;
 import ha.core.call.ApiReply;
 import ha.core.controller.event.CoreEvent;
 import ha.core.controller.state.Now;
+import ha.jobs.JobContext;
+import ha.jobs.MovePlanner;
+import ha.jobs.PlanBuilder;
 import ha.membership.agreement.Build;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.Definitions;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.VmTarget;
 import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
+import ha.model.plan.Answer;
 import ha.model.snapshot.PromotionScore;
 import ha.model.vm.HostReport;
 import ha.model.vm.VmPlatform;
@@ -48,6 +64,7 @@ import ha.vm.InlineVms;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -178,6 +195,64 @@ final class TypedVmScene {
     assertThat(answer.valid()).as("%s", answer.findings()).isTrue();
     yaml = request.dryRun() ? yaml : request.yaml();
     return answer;
+  }
+
+  /** The warnings for the dry run of a job that gives the VM its settings from {@code next}. */
+  List<String> checkJob(String vm, String next, boolean restarts) throws Refusal {
+    ResourceId name = new ResourceId(vm);
+    VmSpec spec = Objects.requireNonNull(Samples.read(next).orElseThrow().vms().get(name));
+    VmRecord target =
+        cluster
+            .record()
+            .vm(name)
+            .map(old -> old.with(spec, old.devices()))
+            .orElseGet(() -> record(name, spec, 50));
+    PlanBuilder job =
+        new PlanBuilder(VmTarget.of(target, Optional.empty())).byLeader(JobAction.RECORD_VM);
+    if (restarts) {
+      job.byLeader(JobAction.STOP_VM, JobAction.START_VM);
+    }
+    JobPlan plan =
+        job.plan(
+            JobPlan.JobKind.CHANGE_VM,
+            List.of(
+                cluster
+                    .record()
+                    .volume(target.volume())
+                    .orElseGet(() -> volume(target.volume(), 50))));
+    var request =
+        new JobMessages.JobRequest(VolumeRequest.ChangeVm.of(name, Map.of(), List.of()), true, "");
+    ApiView view = view();
+    var context =
+        new JobContext(
+            view.at(),
+            view.requireLeader(),
+            view.record(),
+            Set.of(ALICE, BOB),
+            Set.of(),
+            Set.of(),
+            true,
+            (_, _) -> ResourceStatus.State.STARTED,
+            new TreeMap<>(),
+            (_, _, _) -> List.of(),
+            format,
+            JobFeatures.ALL,
+            MovePlanner.NONE);
+    return new VmJobGuard(context, view, Scheduler::decide)
+        .check(
+            plan,
+            PlannedChanges.of(plan, view.record(), _ -> false),
+            new JobMessages.JobSubmission(request, List.of(), new TreeMap<>()));
+  }
+
+  ClusterStatus status() {
+    return ClusterVerdict.status(view(), MoveForecast.of(view(), Scheduler::decide));
+  }
+
+  Answer explain(String vm) {
+    return PreviewedPlan.of(
+            view().planInputs(view().definitions().orElseThrow()), Scheduler::decide)
+        .explanation(new ResourceId(vm));
   }
 
   private ApiReply call(Endpoint<?, ?> endpoint, Record request) {

@@ -17,19 +17,9 @@ import ha.api.OrderRequest;
 import ha.api.PlanSummary;
 import ha.api.Refusal;
 import ha.api.RequestError;
-import ha.api.job.VolumeRequest;
-import ha.core.api.request.VmJobGuard;
-import ha.jobs.PlanBuilder;
 import ha.model.ResourceId;
-import ha.model.job.JobAction;
-import ha.model.job.JobPlan;
-import ha.model.job.VmTarget;
 import ha.model.message.Fix;
-import ha.model.vm.VmSpec;
-import ha.policy.Scheduler;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,7 +83,7 @@ final class VmRequestGuardTest {
       assertThat(refused(RequestError.VM_NOT_MANAGED, () -> scene.order(order)).fixes())
           .anyMatch(fix -> fix.isHactl("maintenance", "off"));
     }
-    refused(RequestError.VM_NOT_MANAGED, () -> check(scene, "web", scene.yaml, JobAction.STOP_VM));
+    refused(RequestError.VM_NOT_MANAGED, () -> scene.checkJob("web", scene.yaml, true));
     scene.cluster.story.clear();
     scene.order(maintenance(scope, false));
 
@@ -222,12 +212,8 @@ final class VmRequestGuardTest {
     var scene = new TypedVmScene(vm("web", 2, ALICE, ADDRESS) + vm("db", 2, BOB, other));
     String same = scene.yaml.replace(other, ADDRESS.replace("/24", "/16"));
 
-    refused(RequestError.VM_ADDRESS_IN_USE, () -> check(scene, "db", same, JobAction.RECORD_VM));
-    check(
-        scene,
-        "db",
-        same.replace("br0}}, prefers: {bob", "br1}}, prefers: {bob"),
-        JobAction.RECORD_VM);
+    refused(RequestError.VM_ADDRESS_IN_USE, () -> scene.checkJob("db", same, false));
+    scene.checkJob("db", same.replace("br0}}, prefers: {bob", "br1}}, prefers: {bob"), false);
   }
 
   @Test
@@ -236,18 +222,5 @@ final class VmRequestGuardTest {
 
     assertThat(scene.apply(scene.edit("stickiness: 1000", "stickiness: 2000")).revision())
         .isPresent();
-  }
-
-  /** Checks a job that gives the VM the settings from {@code yaml}. */
-  private static void check(TypedVmScene scene, String vm, String yaml, JobAction action)
-      throws Refusal {
-    ResourceId name = new ResourceId(vm);
-    VmSpec spec = Objects.requireNonNull(Samples.read(yaml).orElseThrow().vms().get(name));
-    JobPlan plan =
-        new PlanBuilder(VmTarget.of(TypedVmScene.record(name, spec, 0), Optional.empty()))
-            .byLeader(action)
-            .plan(JobPlan.JobKind.CHANGE_VM, List.of());
-    new VmJobGuard(scene.view(), scene.view().requireLeader(), Scheduler::decide)
-        .check(plan, VolumeRequest.ChangeVm.of(name, Map.of(), List.of()));
   }
 }

@@ -5,13 +5,10 @@ import ha.model.NodeName;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.vm.HostReport;
 import ha.model.vm.VmSpec;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Predicate;
 
 /**
  * The memory that the nodes have and that the VMs need, in bytes. Every prediction of whether a VM
@@ -70,50 +67,20 @@ public record MemoryBudget(
         : 0;
   }
 
+  /** The size of the largest VM whose {@link #claim} fits into {@code free} bytes of the node. */
+  public long largestVm(long free, NodeName node) {
+    long size =
+        isConfigured(node)
+            ? free
+            : (free - RESERVE_BYTES) / (RESERVE_DIVISOR + 1) * RESERVE_DIVISOR;
+    return Math.max(0, size / MIB * MIB);
+  }
+
   /** The size in the VM's definition. */
   public Optional<Long> size(Primitive vm) {
     return HostReport.memoryOf(vm.id(), attributes.values())
         .or(() -> Optional.ofNullable(definitions.vms().get(vm.id())).map(VmSpec::memoryBytes))
         .map(size -> Math.ceilDiv(size, MIB) * MIB);
-  }
-
-  /**
-   * The largest new VM with which the {@code active} resources still fit after the loss of any
-   * server. With more than two servers, it is an upper bound.
-   */
-  public Optional<Long> spare(Predicate<Primitive> active) {
-    record ServerMemory(long capacity, long needed) {}
-    List<ServerMemory> servers = new ArrayList<>();
-    List<Primitive> resources = definitions.primitives().stream().filter(active).toList();
-    for (NodeName node : definitions.servers()) {
-      Optional<Long> capacity = capacity(node);
-      Optional<Long> needed = totalNeed(resources, node);
-      if (capacity.isEmpty() || needed.isEmpty()) {
-        return Optional.empty();
-      }
-      servers.add(new ServerMemory(capacity.get(), needed.get()));
-    }
-    servers.sort(Comparator.comparingLong(server -> server.capacity() - server.needed()));
-    if (servers.size() > 1) {
-      servers.removeLast();
-    }
-    long total = servers.stream().mapToLong(ServerMemory::capacity).sum();
-    return servers.stream()
-        .map(server -> Math.min(total - server.needed(), server.capacity()))
-        .max(Long::compare);
-  }
-
-  private Optional<Long> totalNeed(List<Primitive> resources, NodeName node) {
-    long total = 0;
-    for (Primitive resource : resources) {
-      Optional<Long> need = need(resource, node);
-      if (needsMemory(resource) && need.isEmpty()) {
-        return Optional.empty();
-      }
-      // The scheduler counts every resource against a configured capacity.
-      total += needsMemory(resource) || isConfigured(node) ? need.orElse(0L) : 0;
-    }
-    return Optional.of(total);
   }
 
   private Optional<Long> configured(NodeName node) {

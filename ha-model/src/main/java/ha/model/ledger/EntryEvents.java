@@ -216,6 +216,7 @@ final class EntryEvents implements OutageUpdate.Listener {
         switch (override) {
           case OperatorOverride.Move _,
               OperatorOverride.Restart _,
+              OperatorOverride.Displacement _,
               OperatorOverride.FenceWanted _ ->
               e.author().equals(LedgerEntry.CLUSTER) && override.isActiveAt(e.at());
           case OperatorOverride _ -> false;

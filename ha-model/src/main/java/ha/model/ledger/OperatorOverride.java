@@ -197,6 +197,20 @@ public sealed interface OperatorOverride {
   }
 
   /**
+   * An administrator's consent to stop a VM for one with a higher priority. It is lifted when the
+   * VM has stopped, or when no plan needs it.
+   */
+  record Displacement(ResourceId resource, Optional<Instant> expires) implements OperatorOverride {
+    /** The first cluster format with this override. */
+    public static final int FORMAT = 11;
+
+    @Override
+    public String key() {
+      return "displace/" + resource;
+    }
+  }
+
+  /**
    * An outdated mark: the replica on this node may lack an acknowledged write, and must not be
    * promoted. The leader lifts the mark on {@link ReplicaEvidence} from both sides.
    *

@@ -36,6 +36,8 @@ final class OverrideText {
               + o.to().map(node -> " to " + node).orElse("")
               + " was requested";
       case OperatorOverride.Restart o -> "a restart of " + o.resource() + " was requested";
+      case OperatorOverride.Displacement o ->
+          "the shutdown of " + o.resource() + " for a VM with a higher priority was confirmed";
       case OperatorOverride.ReplicaBehind o -> replica(o) + " was marked as outdated";
       case OperatorOverride.Ticket o ->
           "ticket " + o.ticket() + (o.standby() ? " was put on standby" : " was granted");
@@ -55,6 +57,8 @@ final class OverrideText {
           o.resource() + " uses the target role from the configuration again";
       case OperatorOverride.Move o -> "the request to move " + o.resource() + " was canceled";
       case OperatorOverride.Restart o -> "the request to restart " + o.resource() + " was canceled";
+      case OperatorOverride.Displacement o ->
+          o.resource() + " no longer has to make room for another VM";
       case OperatorOverride.ReplicaBehind o -> replica(o) + " is no longer marked as outdated";
       case OperatorOverride.Ticket o -> "ticket " + o.ticket() + " was revoked";
       case OperatorOverride.FenceWanted o -> "the request to fence " + o.node() + " was canceled";
@@ -71,6 +75,7 @@ final class OverrideText {
       case OperatorOverride.Unmanaged o -> Optional.of(o.resource());
       case OperatorOverride.Move o -> Optional.of(o.resource());
       case OperatorOverride.Restart o -> Optional.of(o.resource());
+      case OperatorOverride.Displacement o -> Optional.of(o.resource());
       case OperatorOverride.ReplicaBehind o -> Optional.of(o.resource());
       case OperatorOverride _ -> Optional.empty();
     };

@@ -1,5 +1,6 @@
 package ha.model.ledger;
 
+import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
@@ -39,6 +40,11 @@ public enum PlacementMode {
     return AttributeSet.withoutRule(effective.clusterOptions(), OPTION)
         .map(PlacementMode::valueOf)
         .orElse(FULL);
+  }
+
+  /** Whether the placement of typed VMs decides on this resource, and counts its memory. */
+  public static boolean placesAsVm(Definitions effective, ResourceId resource) {
+    return effective.vms().containsKey(resource) && of(effective) != GENERIC;
   }
 
   public Definitions addTo(Definitions effective) {

@@ -50,6 +50,12 @@ final class BanExplainer {
 
   /** Describes the reason and its remedies, without the node's name. */
   Cause cause(Reason reason, ResourceId resource, NodeName node) {
+    return new VmExplainer(known)
+        .cause(reason, resource, node)
+        .orElseGet(() -> general(reason, resource, node));
+  }
+
+  private Cause general(Reason reason, ResourceId resource, NodeName node) {
     return switch (reason.rule()) {
       case "node", "clone" ->
           reason.meaning() instanceof Unavailable state
@@ -303,7 +309,7 @@ final class BanExplainer {
         : Remedy.hactl("explain", resource, "--on", node);
   }
 
-  private static String cited(Reason reason) {
+  static String cited(Reason reason) {
     return reason.definition().map(id -> " (constraint " + id + ")").orElse("");
   }
 

@@ -88,7 +88,16 @@ final class DecisionExplainer {
               : Optional.of(Cause.at(reason.position(), reason.text()));
       case "target-role" -> Optional.of(targetRole(reason, d));
       case "quorum" -> Optional.of(quorum(reason));
-      case "order" -> Optional.of(order(reason, d, seen));
+      // The entries of the nodes say why a VM that is off cannot use its disks.
+      case "order" ->
+          isDown(d) && new VmExplainer(known).isAboutItsDisk(reason, d.base())
+              ? Optional.empty()
+              : Optional.of(order(reason, d, seen));
+      case "colocation", Decision.MEMORY ->
+          Optional.of(
+              d.from()
+                  .flatMap(node -> new VmExplainer(known).cause(reason, d.base(), node))
+                  .orElseGet(() -> Cause.at(reason.position(), reason.text())));
       case "blocked" -> Optional.of(blocked(reason, d));
       case "maintenance", "unmanaged" -> Optional.of(unmanaged(reason, d));
       case "fencing", "joining", "offline" -> Optional.of(node(reason));

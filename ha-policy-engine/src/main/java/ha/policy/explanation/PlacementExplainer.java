@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Explains for each node whether a resource can run there. */
 record PlacementExplainer(PlanFacts known, BanExplainer bans) {
@@ -60,6 +61,15 @@ record PlacementExplainer(PlanFacts known, BanExplainer bans) {
       return new Place(node.value(), Verdict.NO, against);
     }
     boolean wantedDown = verdict.score().isMinusInfinite();
+    Optional<Cause> notChosen = new VmExplainer(known).notChosen(d, node);
+    if (notChosen.isPresent()) {
+      Stream<Cause> avoided =
+          verdict.contributions().stream()
+              .filter(c -> PlanFacts.score(c).value() < 0)
+              .map(c -> bans.cause(c, d.base(), node));
+      return new Place(
+          node.value(), Verdict.POSSIBLE, Stream.concat(notChosen.stream(), avoided).toList());
+    }
     if (!wantedDown && verdict.score().compareTo(Score.ZERO) < 0) {
       return new Place(node.value(), Verdict.NO, unwanted(d, verdict));
     }
@@ -132,6 +142,7 @@ record PlacementExplainer(PlanFacts known, BanExplainer bans) {
   private List<Cause> inFavour(Decision d, NodeVerdict verdict) {
     return verdict.contributions().stream()
         .filter(c -> PlanFacts.score(c).value() > 0)
+        .filter(c -> !new VmExplainer(known).isAboutItsDisk(c, d.base()))
         .map(c -> pro(d, c, verdict.node()))
         .distinct()
         .limit(3)

@@ -58,6 +58,7 @@ final class ResourceExplainer {
 
   private List<Cause> causes(Decision d) {
     List<Cause> causes = new ArrayList<>(decisionCauses.of(d));
+    new VmExplainer(known).misplaced(d).ifPresent(causes::add);
     if (!d.blocked()) {
       waits.of(d).ifPresent(causes::add);
     }

@@ -4,6 +4,7 @@ import ha.model.Score;
 import ha.model.Sizes;
 import ha.model.ledger.OperatorOverride.Move;
 import ha.model.plan.Decision;
+import ha.model.plan.Meaning;
 import ha.model.plan.Meaning.Together.Relation;
 import ha.model.plan.Reason;
 import ha.model.plan.VmMisplaced;
@@ -59,8 +60,9 @@ final class VmReasons {
     for (Node node : places.facts.nodes) {
       for (Colocation c : structure.volumesOf(vm)) {
         if (places.allows(vm, node)
+            && node.availableFor(vm)
             && !promotable.getOrDefault(c.primary(), Map.of()).containsKey(node)) {
-          places.ban(vm, node, ColocationScores.notInRole(c.primary(), c));
+          places.ban(vm, node, noReplica(c.primary(), node));
         }
       }
       if (vm.managed && own.state.isWanted() && own.isCandidate(node) && !own.waitsForReplicas) {
@@ -104,14 +106,14 @@ final class VmReasons {
             .findFirst();
     if (other.isEmpty()) {
       return note(whyPinned(own));
-    } else if (plan.unreachableServer(index).equals(Optional.of(node.index))) {
-      return note(NO_ORDER);
     }
+    boolean unreachable = plan.unreachableServer(index).equals(Optional.of(node.index));
     return switch (plan.obstacle(index, other.get())) {
       case Obstacle.NoRoom full -> noRoom(full).scoring(Score.MINUS_INFINITY);
       case Obstacle.Forbidden forbidden ->
           broken(forbidden.rule(), index).scoring(Score.MINUS_INFINITY);
-      case Obstacle.NoOrder _ -> note(NO_ORDER);
+      case Obstacle.NoOrder _ -> note(NO_ORDER).scoring(Score.MINUS_INFINITY);
+      case Obstacle.Worse _ when unreachable -> note(NO_ORDER).scoring(Score.MINUS_INFINITY);
       case Obstacle.Worse worse -> note(text(worse.drawback(), node));
     };
   }
@@ -135,6 +137,11 @@ final class VmReasons {
       case MEMORY_LESS_EVEN -> "a larger share of the memory would be in use on " + node;
       case NONE -> node + " is equally good";
     };
+  }
+
+  private static Reason noReplica(Resource volume, Node node) {
+    var meaning = new Meaning.Awaits(volume.id, node + " has no usable replica of its disks");
+    return Reason.of("colocation", meaning).scoring(Score.MINUS_INFINITY);
   }
 
   private static Reason note(String text) {

@@ -8,6 +8,7 @@ import ha.model.definition.MemoryBudget;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.DiskOverlay;
+import ha.model.ledger.PlacementMode;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
 import ha.model.snapshot.CannotRun;
@@ -25,7 +26,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * Predicts which starts and migrations of a plan will fail. The scheduler still tries a node that
- * lacks a prerequisite or memory, if it has no better one.
+ * lacks a prerequisite, or the memory for a VM that is not typed, if it has no better one.
  */
 public record FailingStarts(Definitions definitions, Snapshot snapshot, Plan plan) {
   public List<CannotRun> all() {
@@ -51,7 +52,9 @@ public record FailingStarts(Definitions definitions, Snapshot snapshot, Plan pla
         if (!obstacle.isEmpty()) {
           failing.add(new CannotRun(decision.base().value(), node.name(), obstacle));
         } else if (vms.containsKey(decision.base())) {
-          (stays ? staying : arriving).add(vms.get(decision.base()));
+          // The placement has already checked the memory of a typed VM.
+          boolean fits = stays || PlacementMode.placesAsVm(definitions, decision.base());
+          (fits ? staying : arriving).add(vms.get(decision.base()));
         }
       }
       failing.addAll(withoutMemory(node, staying, arriving));

@@ -156,7 +156,7 @@ final class VmPlacementTest {
     assertThat(changes()).isEmpty();
     assertThat(misplaced())
         .hasSize(2)
-        .allMatch(text -> text.contains("no order of migrations fits"));
+        .allMatch(text -> text.contains("it belongs on") && text.contains("not enough memory"));
   }
 
   @Test

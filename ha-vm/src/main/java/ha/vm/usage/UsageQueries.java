@@ -1,5 +1,6 @@
 package ha.vm.usage;
 
+import ha.api.ClusterProtection;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Refusal;
@@ -16,22 +17,17 @@ import ha.api.VmErrors;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.jobs.ClusterApi;
 import ha.model.NodeName;
-import ha.model.ResourceId;
-import ha.model.Role;
 import ha.model.definition.Definitions;
-import ha.model.definition.MemoryBudget;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Collectors;
 
 /** Answers the requests for the load and its history. Any thread but the core may call. */
 public final class UsageQueries {
@@ -61,17 +57,11 @@ public final class UsageQueries {
     if (definitions == null) {
       return new ClusterUsage(servers, unanswered, Optional.empty(), Optional.empty());
     }
-    Set<ResourceId> stopped =
-        status.allResources().stream()
-            .filter(resource -> resource.targetRole() == Role.STOPPED)
-            .map(ResourceStatus::id)
-            .collect(Collectors.toSet());
     ManagedVolumeList managed = cluster.ask(Endpoints.MANAGED_VOLUMES);
     return new ClusterUsage(
         servers,
         unanswered,
-        new MemoryBudget(definitions, cluster.ask(Endpoints.ATTRIBUTES).nodes())
-            .spare(resource -> !stopped.contains(resource.id())),
+        status.protection().flatMap(ClusterProtection::spareMemoryBytes),
         ReservedSpace.of(definitions, managed.volumes(), managed.vms())
             .largestReplicatedDiskBytes(servers, status.servers().size()));
   }

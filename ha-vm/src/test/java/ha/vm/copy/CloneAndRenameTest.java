@@ -9,7 +9,6 @@ import ha.api.job.VolumeRequest;
 import ha.jobs.JobLocks;
 import ha.jobs.JobTypes;
 import ha.jobs.TestLeader;
-import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.job.JobAction;
@@ -18,13 +17,11 @@ import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
-import ha.model.vm.HostReport;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.storage.plan.VolumeJobs;
 import ha.vm.VmCluster;
 import ha.vm.plan.VmJobTypes;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,8 +29,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 final class CloneAndRenameTest {
   private static final ResourceId SHOP = new ResourceId("shop");
@@ -118,32 +113,19 @@ final class CloneAndRenameTest {
         .hasMessageContaining("is still");
   }
 
-  @ParameterizedTest
-  @CsvSource({"4096, 8192, , bob", "8192, 4096, , alice", "8192, 4096, bob, bob"})
-  void aNewVmStartsOnTheChosenOrTheEmptierServer(
-      String alice, String bob, String chosen, String expected) throws Refusal {
-    Map.of("alice", alice, "bob", bob)
-        .forEach((node, mib) ->
-            cluster.leader.record =
-                cluster.leader.record.apply(
-                    cluster.leader.record.position(),
-                    new LedgerEntry.AttributeChanged(
-                        Instant.EPOCH,
-                        new NodeName(node),
-                        HostReport.MEMORY,
-                        Optional.of(mib),
-                        "")));
+  @Test
+  void aNewVmStartsOnTheChosenServer() throws Refusal {
     Map<String, String> settings =
         new TreeMap<>(Map.of("cloud-init.address", "10.0.0.6/24", "start-on", "nobody"));
     assertThatThrownBy(() -> cluster.submit(copy(settings, Optional.empty())))
         .hasMessageContaining("an online server");
-    settings.compute("start-on", (_, _) -> chosen);
+    settings.put("start-on", "bob");
 
     cluster.submit(copy(settings, Optional.empty()));
     cluster.finish();
 
     assertThat(cluster.leader.record.history())
-        .anyMatch(event -> event.text().contains("a move of shop to " + expected));
+        .anyMatch(event -> event.text().contains("a move of shop to bob"));
     assertThat(cluster.leader.record.overrides()).isEmpty();
   }
 

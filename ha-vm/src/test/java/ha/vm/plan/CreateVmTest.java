@@ -16,7 +16,6 @@ import ha.api.job.VmHost.InspectedImage;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.host.domain.VmRenderer;
-import ha.jobs.LeaderStep;
 import ha.jobs.TestLeader;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -33,7 +32,6 @@ import ha.model.ownership.VolumeConflict;
 import ha.model.ownership.VolumeOwnership;
 import ha.model.vm.CloudInitSeed;
 import ha.model.vm.DiskImage;
-import ha.model.vm.HostReport;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
 import ha.vm.InlineVmFixture;
@@ -144,40 +142,6 @@ final class CreateVmTest {
     JobPlan plan = submit(true).job().orElseThrow().plan();
     assertThat(plan.volumes().getFirst().seed().orElseThrow().files().get("user-data"))
         .contains(Json.text(KEY));
-  }
-
-  @Test
-  void warnsOnlyAboveTheSpareMemory() throws Refusal {
-    leader.configure(
-        TestLeader.YAML
-            + """
-            vms:
-              db: {memory: 1G, disks: {root: {size: 1G}}}
-              old: {memory: 1G, disks: {root: {size: 1G}}}
-            """);
-    leader.commit(
-        List.of(
-            new LedgerEntry.OverrideSet(
-                leader.now, LeaderStep.stopOf(new ResourceId("old")), "root", "")));
-    leader.setAttribute(ALICE, HostReport.MEMORY, Optional.of("8192"));
-    assertThat(submit(true).warnings()).isEmpty();
-    leader.setAttribute(BOB, HostReport.MEMORY, Optional.of("3072"));
-    memory = 2 * GIB;
-    assertThat(submit(true).warnings()).isEmpty();
-    memory += 1 << 20;
-    assertThat(submit(true).warnings())
-        .singleElement()
-        .asString()
-        .contains("only 2 GiB would be left");
-  }
-
-  @Test
-  void warnsIfOneNodeCouldNotRunAllVms() throws Refusal {
-    assertThat(submit(true).warnings()).isEmpty();
-    memory = 7 * GIB;
-    assertThat(submit(true).warnings())
-        .containsExactly(
-            "bob has 8 GiB of free memory, but would need 9 GiB to run all VMs after a failover.");
   }
 
   @Test

@@ -115,14 +115,4 @@ final class ServerLockTest {
 
     assertThat(leader.context().locks().admitsSchedules()).isEqualTo(mode == PatchMode.MANUAL);
   }
-
-  @ParameterizedTest
-  @MethodSource("holders")
-  void aNewVmIsNotSentToTheEmptierServer(VolumeRequest request) throws Refusal {
-    servers.start(request);
-    servers.startCreation(MAIL);
-    servers.cluster.runUntil(JobAction.WAIT_UNTIL_VM_STARTED);
-
-    assertThat(leader.record.overrides()).isEmpty();
-  }
 }

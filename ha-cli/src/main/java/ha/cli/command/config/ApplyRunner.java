@@ -136,13 +136,12 @@ final class ApplyRunner {
 
   /** As {@link #dryRun}, without the checks against the agents of this host. */
   ApplyAnswer preview(DefinitionsFile file) {
-    return send(file, true, base, options.reason());
+    return runner.session().ask(Endpoints.APPLY, request(file, true, base, options.reason()));
   }
 
-  private ApplyAnswer send(DefinitionsFile file, boolean dry, Optional<Long> from, String reason) {
-    ApplyRequest request =
-        new ApplyRequest(file.label(), file.text(), dry, from, reason, removeVms, allowLoss);
-    return runner.session().ask(Endpoints.APPLY, request);
+  private ApplyRequest request(
+      DefinitionsFile file, boolean dry, Optional<Long> from, String reason) {
+    return new ApplyRequest(file.label(), file.text(), dry, from, reason, removeVms, allowLoss);
   }
 
   /** Applies the file, or only previews it. Asks only before an interruption or a risk. */
@@ -211,7 +210,9 @@ final class ApplyRunner {
     SortedSet<ResourceId> excused = unrelatedFailures(file, dry.plan());
     List<String> unused = unusedPasswordFiles(file, dry);
     ExpectedMigrations migrations = runner.expect(dry.plan());
-    ApplyAnswer done = send(file, false, Optional.of(dry.base()), reason);
+    ApplyRequest request = request(file, false, Optional.of(dry.base()), reason);
+    ApplyAnswer done =
+        runner.session().ask(Endpoints.APPLY, request.displacing(dry.plan().displaced()));
     if (done.revision().isEmpty()) {
       return endHere(file, done);
     }

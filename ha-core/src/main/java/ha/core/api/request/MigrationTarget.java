@@ -6,18 +6,25 @@ import ha.api.RequestError;
 import ha.core.api.view.PreviewedPlan;
 import ha.core.controller.state.IndexedDefinitions;
 import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.Score;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition;
 import ha.model.message.Fix;
 import ha.model.plan.Answer;
 import ha.model.plan.Decision;
+import ha.model.plan.Meaning;
+import ha.model.plan.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Checks that the VMs of a move request can reach another node. */
-record MigrationTarget(Definitions definitions, PreviewedPlan planned) {
+record MigrationTarget(Definitions definitions, PreviewedPlan planned, boolean settled) {
   void require(Order.MigrateOrder move) throws Refusal {
     IndexedDefinitions indexed = new IndexedDefinitions(definitions);
     for (ResourceDefinition.Primitive part : indexed.primitivesOf(move.resource())) {
@@ -27,7 +34,7 @@ record MigrationTarget(Definitions definitions, PreviewedPlan planned) {
                   : indexed.vmOf(part.id()))
               .flatMap(planned::decision)
               .filter(decision -> decision.from().isPresent());
-      if (vm.isPresent() && !arrives(vm.get(), move.to()) && !vm.get().awaitsMigration()) {
+      if (vm.isPresent() && !arrives(vm.get(), move.to()) && !waits(vm.get(), move.to())) {
         throw refusal(vm.get(), move.to());
       }
     }
@@ -37,6 +44,38 @@ record MigrationTarget(Definitions definitions, PreviewedPlan planned) {
     return target.isPresent()
         ? vm.to().equals(target)
         : vm.to().isPresent() && !vm.to().equals(vm.from());
+  }
+
+  /**
+   * The move can follow after another migration, or once the running actions have made the target's
+   * replica usable. A settled cluster would drop it.
+   */
+  private boolean waits(Decision vm, Optional<NodeName> target) {
+    if (vm.awaitsMigration()) {
+      return true;
+    } else if (settled || vm.kind() != Decision.Kind.STAY || target.isEmpty()) {
+      return false;
+    }
+    Set<ResourceId> replicas =
+        planned.plan().placement().stream()
+            .filter(one -> one.node().equals(target) && one.role() == Role.UNPROMOTED)
+            .map(one -> definitions.whole(one.base()))
+            .collect(Collectors.toSet());
+    List<Reason> bans =
+        vm.nodes().stream()
+            .filter(verdict -> verdict.node().equals(target.get()))
+            .flatMap(verdict -> verdict.contributions().stream())
+            .filter(reason -> reason.score().filter(Score::isMinusInfinite).isPresent())
+            .toList();
+    return !bans.isEmpty() && bans.stream().allMatch(ban -> needs(ban, replicas));
+  }
+
+  private boolean needs(Reason ban, Set<ResourceId> volumes) {
+    return switch (ban.meaning()) {
+      case Meaning.Together with -> volumes.contains(definitions.whole(with.other()));
+      case Meaning.Awaits first -> volumes.contains(definitions.whole(first.other()));
+      case Meaning _ -> false;
+    };
   }
 
   private Refusal refusal(Decision vm, Optional<NodeName> target) {

@@ -7,6 +7,7 @@ import ha.api.PlanSummary;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.core.api.view.ApiView;
+import ha.core.api.view.Displacements;
 import ha.core.api.view.PlanSummaries;
 import ha.core.api.view.PreviewedPlan;
 import ha.core.api.view.StaticAddresses;
@@ -24,8 +25,8 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.message.Fix;
-import ha.model.plan.Decision;
 import ha.model.yaml.check.ResourceDependencies;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,8 +36,19 @@ import java.util.TreeSet;
 public record VmRequestGuard(ApiView view, Definitions definitions, Decider decider) {
   private static final String UNCHANGED = "; nothing was changed";
 
-  /** Checks the log entries of a request. No confirmation overrules these refusals. */
-  public void check(Order order, List<LedgerEntry> entries) throws Refusal {
+  /** The log entries of a request, with the consent to stop the VMs that must make room. */
+  public ToCommit accept(Order order, String author) throws Refusal {
+    ToCommit request = new OperatorRequestHandler(view, definitions, author).handle(order);
+    check(order, request.entries());
+    Displacements displacements = new Displacements(view, definitions, decider);
+    List<LedgerEntry> entries = new ArrayList<>(request.entries());
+    entries.addAll(
+        displacements.consents(displacements.by(order, request.entries()), author, order.reason()));
+    return new ToCommit(entries, request.definitions(), request.answer(), request.checkedVms());
+  }
+
+  /** No confirmation overrules these refusals. */
+  private void check(Order order, List<LedgerEntry> entries) throws Refusal {
     if (entries.isEmpty() || definitions.vmResources().findAny().isEmpty()) {
       return;
     }
@@ -44,7 +56,7 @@ public record VmRequestGuard(ApiView view, Definitions definitions, Decider deci
       case Order.MigrateOrder move -> {
         PreviewedPlan moved = after(entries);
         requireManaged(move.resource(), moved);
-        new MigrationTarget(definitions, moved).require(move);
+        new MigrationTarget(definitions, moved, view.isSettled()).require(move);
       }
       case Order.RestartOrder restart -> requireRestartable(restart.resource());
       case Order.TargetRoleOrder start when start.role() == Role.STARTED -> {
@@ -88,10 +100,7 @@ public record VmRequestGuard(ApiView view, Definitions definitions, Decider deci
       refuseUnmanaged(vm, now);
     }
     requireManaged(resource, now);
-    List<Decision> off = VmRestart.leftOff(resource, now.inputs(), decider);
-    if (!off.isEmpty()) {
-      throw VmRestart.refusal(off.getFirst());
-    }
+    VmRestart.requirePossible(resource, now.inputs(), decider);
   }
 
   /** The request would otherwise take effect at the end of the maintenance, maybe hours later. */

@@ -6,6 +6,7 @@ import ha.api.VerdictReason;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.PlanSummaries;
 import ha.core.api.whatif.FailoverCheck;
+import ha.core.api.whatif.MemoryForecast;
 import ha.core.api.whatif.PredictedMove;
 import ha.core.controller.plan.Decider;
 import ha.core.controller.plan.PlanInputs;
@@ -30,22 +31,29 @@ import java.util.TreeMap;
  *
  * @param readiness absent if there is no prediction
  * @param balancing the advice to balance the VMs
+ * @param spareMemory the size of the largest new VM, in bytes
  */
 public record MoveForecast(
     Optional<FailoverReadiness> readiness,
     Map<ResourceId, PredictedMove> failovers,
     Map<ResourceId, PredictedMove> migrations,
     Optional<VerdictReason> balancing,
+    Optional<Long> spareMemory,
     boolean outdated) {
   public static final MoveForecast NONE =
-      new MoveForecast(Optional.empty(), Map.of(), Map.of(), Optional.empty(), false);
+      new MoveForecast(Optional.empty(), Map.of(), Map.of(), Optional.empty(), Optional.empty(), false);
 
   static final String CHANGED = "the cluster has changed since the last check";
 
   public static MoveForecast of(ApiView view, Decider decider) {
     var predicted = FailoverCheck.predict(view, decider).orElse(null);
     if (predicted == null) {
-      return NONE;
+      Optional<Long> spare =
+          view.definitions()
+              .map(Definitions::servers)
+              .filter(servers -> servers.size() == 1 && view.leading().isPresent())
+              .flatMap(servers -> MemoryForecast.spare(view, view.plan(), servers));
+      return new MoveForecast(Optional.empty(), Map.of(), Map.of(), Optional.empty(), spare, false);
     }
     Map<ResourceId, PredictedMove> migrations = new TreeMap<>();
     predicted.vms().values().stream()
@@ -57,11 +65,12 @@ public record MoveForecast(
         predicted.vms(),
         migrations,
         BalanceAdvice.of(view, view.definitions().orElseThrow()),
+        predicted.spareMemory(),
         false);
   }
 
   public MoveForecast asOutdated() {
-    return new MoveForecast(readiness, failovers, migrations, Optional.empty(), true);
+    return new MoveForecast(readiness, failovers, migrations, Optional.empty(), spareMemory, true);
   }
 
   /** Safety rule S17. A known risk stays visible, so that its alert is not resolved. */
@@ -131,7 +140,10 @@ public record MoveForecast(
                     "check that it has 'live-migration: true', and that its storage can be active"
                         + " on both servers"))
             : unavailable(
-                "it cannot leave " + source + " now",
+                "it cannot leave "
+                    + source
+                    + " now"
+                    + MemoryForecast.roomReason(decision).map(why -> ": " + why.text()).orElse(""),
                 Fix.hactl("simulate", "--standby", source).after("to see why, run")));
   }
 

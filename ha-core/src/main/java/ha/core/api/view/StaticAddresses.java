@@ -45,7 +45,7 @@ public record StaticAddresses(SortedMap<ResourceId, StaticAddress> byVm) {
           throw new Refusal(
               RequestError.VM_ADDRESS_IN_USE,
               "%s would run with the IP address of %s (%s); nothing was changed"
-                  .formatted(vm.getKey(), other.getKey(), vm.getValue().address().getHostAddress()),
+                  .formatted(vm.getKey(), other.getKey(), vm.getValue().address()),
               Fix.advice("give " + vm.getKey() + " another cloud-init.address"),
               Fix.hactl("stop", other.getKey()).after("first run"));
         }

@@ -101,14 +101,15 @@ public final class StoppedVms {
 
   static PlanSummary.VmLeftOff described(Decision decision) {
     return new PlanSummary.VmLeftOff(
-        decision.resource(), cause(decision), has(decision, "displaced"));
+        decision.resource(), cause(decision), has(decision, Decision.DISPLACED));
   }
 
   /** Why the resource does not run after the plan. */
   public static String cause(Decision decision) {
     Optional<Reason> decisive =
         decision.reasons().stream()
-            .filter(reason -> REQUESTS.contains(reason.rule()) || reason.rule().equals("displaced"))
+            .filter(reason ->
+                REQUESTS.contains(reason.rule()) || reason.rule().equals(Decision.DISPLACED))
             .findFirst();
     List<PlacementProblems.Exclusion> exclusions = new ArrayList<>();
     for (NodeVerdict verdict : decision.nodes()) {

@@ -48,7 +48,16 @@ public final class VmRestart {
         .toList();
   }
 
-  public static Refusal refusal(Decision vm) {
+  /** Refuses unless all VMs that a restart of the resource shuts down would start again. */
+  public static void requirePossible(ResourceId resource, PlanInputs inputs, Decider decider)
+      throws Refusal {
+    List<Decision> off = leftOff(resource, inputs, decider);
+    if (!off.isEmpty()) {
+      throw refusal(off.getFirst());
+    }
+  }
+
+  private static Refusal refusal(Decision vm) {
     return new Refusal(
         RequestError.VM_WOULD_NOT_START,
         "%s would not start again (%s); nothing was changed"

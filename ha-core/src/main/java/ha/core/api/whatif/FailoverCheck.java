@@ -11,6 +11,7 @@ import ha.core.api.view.ApiView;
 import ha.core.api.view.CurrentState;
 import ha.core.api.view.ForbiddenNodes;
 import ha.core.api.view.PlanSummaries;
+import ha.core.api.view.StoppedVms;
 import ha.core.controller.plan.Decider;
 import ha.core.controller.plan.PlanInputs;
 import ha.core.controller.state.IndexedDefinitions;
@@ -25,8 +26,10 @@ import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.ClusterUplinks;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.PlacementMode;
 import ha.model.message.Fix;
 import ha.model.outage.Outage;
+import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
@@ -67,10 +70,13 @@ public final class FailoverCheck {
   private final IndexedDefinitions indexed;
   private final ClusterUplinks uplinks;
   private final Map<ResourceId, PredictedMove> vms = new TreeMap<>();
+  private final List<Optional<Long>> spareAfterLoss = new ArrayList<>();
 
   /** The prediction for the whole cluster, and for each running VM. */
   public record PredictedFailovers(
-      FailoverReadiness readiness, Map<ResourceId, PredictedMove> vms) {}
+      FailoverReadiness readiness,
+      Map<ResourceId, PredictedMove> vms,
+      Optional<Long> spareMemory) {}
 
   private FailoverCheck(ApiView view, Definitions definitions, PlanInputs inputs, Decider decider) {
     this.view = view;
@@ -93,7 +99,7 @@ public final class FailoverCheck {
         .filter(definitions -> view.leading().isPresent() && isWorthChecking(definitions))
         .map(definitions ->
             new FailoverCheck(view, definitions, view.planInputs(definitions), decider))
-        .map(check -> new PredictedFailovers(check.readiness(), check.vms));
+        .map(check -> new PredictedFailovers(check.readiness(), check.vms, check.spareMemory()));
   }
 
   /** The part of {@link #predict} that is about the whole cluster. */
@@ -184,6 +190,12 @@ public final class FailoverCheck {
         : predicted.limitedBy(Survival.UNKNOWN, Phrases.few(down, 3, ", ") + " cannot run now");
   }
 
+  private Optional<Long> spareMemory() {
+    return spareAfterLoss.contains(Optional.empty())
+        ? Optional.empty()
+        : spareAfterLoss.stream().flatMap(Optional::stream).min(Long::compare);
+  }
+
   private boolean isAvailable(NodeName node) {
     return view.reports().containsKey(node) && view.record().override("standby/" + node).isEmpty();
   }
@@ -192,11 +204,13 @@ public final class FailoverCheck {
     WhatIfHandler loss =
         WhatIfHandler.predict(
             List.of(node), view, definitions, MemoryCapacity.enforced(inputs), decider);
+    List<NodeName> survivors =
+        definitions.servers().stream()
+            .filter(other -> !other.equals(node) && isAvailable(other))
+            .toList();
+    spareAfterLoss.add(MemoryForecast.spare(view, loss.plan(), survivors));
     Set<ResourceId> running = placed(withoutLoss, Role::isActive, _ -> true);
-    Set<ResourceId> lostRoles = placed(withoutLoss, Role.PROMOTED::equals, node::equals);
-    lostRoles.removeAll(
-        placed(
-            loss.plan(), Role.PROMOTED::equals, other -> loss.recovers() && !other.equals(node)));
+    Set<ResourceId> lostRoles = lostPromotions(node, loss);
     Map<ResourceId, String> down = new LinkedHashMap<>();
     Map<ResourceId, String> unknown = new LinkedHashMap<>();
     List<ResourceId> expendable = new ArrayList<>();
@@ -217,6 +231,7 @@ public final class FailoverCheck {
         unchecked(fate).ifPresent(why -> unknown.put(fate.name(), why));
       }
     }
+    down.keySet().removeAll(disksOf(down.keySet(), expendable));
     for (ResourceFate fate : loss.fates()) {
       if (fate.from().equals(List.of(node)) && vm(fate).isPresent()) {
         vms.put(
@@ -237,7 +252,34 @@ public final class FailoverCheck {
         verdict,
         List.copyOf(worst.keySet()),
         expendable,
-        worst.values().stream().findFirst().orElse(""));
+        worst.values().stream().findFirst().orElse(""),
+        List.of(),
+        displaced(loss));
+  }
+
+  private Set<ResourceId> lostPromotions(NodeName node, WhatIfHandler loss) {
+    Set<ResourceId> lost = placed(withoutLoss, Role.PROMOTED::equals, node::equals);
+    lost.removeAll(
+        placed(
+            loss.plan(), Role.PROMOTED::equals, other -> loss.recovers() && !other.equals(node)));
+    return lost;
+  }
+
+  /** The owner thinks of VMs, so the volume of a typed VM is not listed beside it. */
+  private List<ResourceId> disksOf(Set<ResourceId> down, List<ResourceId> expendable) {
+    return definitions.vms().entrySet().stream()
+        .filter(vm -> down.contains(vm.getKey()) || expendable.contains(vm.getKey()))
+        .filter(vm -> PlacementMode.placesAsVm(inputs.definitions(), vm.getKey()))
+        .map(vm -> vm.getValue().volume(vm.getKey()))
+        .toList();
+  }
+
+  private static List<ResourceId> displaced(WhatIfHandler loss) {
+    return loss.plan().decisions().stream()
+        .filter(
+            vm -> loss.recovers() && StoppedVms.stops(vm) && StoppedVms.has(vm, Decision.DISPLACED))
+        .map(Decision::resource)
+        .toList();
   }
 
   private static Optional<VerdictReason> obstacle(
@@ -276,6 +318,7 @@ public final class FailoverCheck {
     return loss.plan().decisions().stream()
         .filter(decision -> loss.recovers() && decision.base().equals(fate.name()))
         .filter(decision -> loss.failure(decision).isEmpty())
+        .filter(decision -> !StoppedVms.has(decision, Decision.DISPLACED))
         .flatMap(decision -> decision.nodes().stream())
         .filter(verdict -> !fate.from().contains(verdict.node()))
         .flatMap(verdict -> verdict.contributions().stream())

@@ -4,11 +4,13 @@ import ha.core.api.view.ApiView;
 import ha.core.controller.plan.PlanInputs;
 import ha.model.NodeName;
 import ha.model.Score;
+import ha.model.definition.AgentTrait;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.MemoryBudget;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.PlacementMode;
 import ha.model.snapshot.GuestDigest;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,11 +23,16 @@ import java.util.TreeMap;
 public final class MemoryCapacity {
   private MemoryCapacity() {}
 
-  /** A VM does not start without its memory, even if the cluster does not place it by memory. */
+  /** A resource that is no typed VM needs its memory too, even without a placement strategy. */
   public static PlanInputs enforced(PlanInputs inputs) {
     Definitions effective = inputs.definitions();
     String strategy = OptionNames.Cluster.PLACEMENT_STRATEGY;
-    if (!effective.clusterOptionWithoutRule(strategy).equals("default")) {
+    boolean onlyTyped =
+        effective.primitives().stream()
+            .filter(
+                one -> one.agent().has(AgentTrait.VIRTUAL_MACHINE) || !one.utilization().isEmpty())
+            .allMatch(one -> PlacementMode.placesAsVm(effective, one.id()));
+    if (onlyTyped || !effective.clusterOptionWithoutRule(strategy).equals("default")) {
       return inputs;
     }
     List<AttributeSet> options = new ArrayList<>(effective.clusterOptions());

@@ -51,6 +51,7 @@ record RequestedStops(NodeName self, Definitions definitions, ClusterRecord reco
       case OperatorOverride.Standby standby -> standby.node().equals(self);
       case OperatorOverride.Move move -> !move.evacuates() && needs(vm, move.resource());
       case OperatorOverride.Restart restart -> needs(vm, restart.resource());
+      case OperatorOverride.Displacement displaced -> needs(vm, displaced.resource());
       case OperatorOverride.TargetRole target ->
           target.role() != Role.STARTED && needs(vm, target.resource());
       case OperatorOverride _ -> false;
