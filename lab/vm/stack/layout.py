@@ -15,11 +15,12 @@ BASE = int(os.environ.get("LAB_PORTS", "23000"))
 
 NODES = ("alice", "bob")
 WITNESS = "carol"
+THIRD = "dora"  # a third server, only on stock hosts
 
 
 def number(node):
-    """1, 2 or 3, as in the node's addresses."""
-    return (*NODES, WITNESS).index(node) + 1
+    """1 to 4, as in the node's addresses."""
+    return (*NODES, WITNESS, THIRD).index(node) + 1
 
 
 def other(node):

@@ -197,12 +197,18 @@ class StockLab(Lab):  # type: ignore[misc]
         super().__init__(say)
         self.guest = guest
         self.witness = StockMachine(layout.WITNESS)  # powered off unless a scenario boots it
+        self.third = StockMachine(layout.THIRD)  # one of the nodes once it has joined
+        if self.third.pid():
+            self.nodes[layout.THIRD] = self.third
         if guest == "debian":
             self.guest_boot_timeout = 1800
             require_mappings()
 
     def boot_fresh_hosts(
-        self, packages_of_alice: Path | None = None, before_boot: Callable[[StockMachine], None] = lambda _: None
+        self,
+        packages_of_alice: Path | None = None,
+        before_boot: Callable[[StockMachine], None] = lambda _: None,
+        with_third: bool = False,
     ) -> None:
         self.end()
         SHARE.mkdir(exist_ok=True)
@@ -213,18 +219,21 @@ class StockLab(Lab):  # type: ignore[misc]
         wire_bridges.create()
         self.launch_wire("stack.wire_bridges")
         self.wait("the network is up", wire_bridges.pid, 60, pause=0.1)
-        self.together(StockMachine.fresh_disks)
+        hosts = [*self.each(), self.third] if with_third else self.each()
+        self.together(StockMachine.fresh_disks, hosts)
         if packages_of_alice:
             self.alice.add_packages(packages_of_alice)
         self.together(before_boot)
-        for node in self.each():
+        for node in hosts:
             node.start_bmc()
-        self.boot()
+        self.boot(hosts)
         # libvirt probes QEMU once. On a busy machine, that takes longer than "hactl vm create" waits.
-        self.together(lambda node: node.must("virsh capabilities", 600))
+        self.together(lambda node: node.must("virsh capabilities", 600), hosts)
 
     def end(self) -> None:
         self.witness.stop()
+        self.third.stop()
+        self.nodes.pop(layout.THIRD, None)
         super().end()
 
     def cut_cluster(self) -> None:

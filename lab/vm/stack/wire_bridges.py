@@ -19,6 +19,7 @@ from stack.machine import running
 from stack.wire import RECORDS
 
 LINKS = ("office", "direct")
+SERVERS = (*layout.NODES, layout.THIRD)
 CLIENT = "10.0.0.254"  # the lab's own address in the office network
 DOMAIN = "example.com"
 NEXT_ZONE = layout.RUN / "dns.next"
@@ -49,18 +50,18 @@ def create() -> None:
     run("ip", "link", "set", "lo", "up")
     for index, link in enumerate(LINKS):
         run("ip", "link", "add", link, "address", f"02:00:00:00:0{index}:fe", "up", "type", "bridge")
-    for node in (*layout.NODES, layout.WITNESS):
+    for node in (*SERVERS, layout.WITNESS):
         for link in links_of(node):
             run("ip", "tuntap", "add", f"{node}-{link}", "mode", "tap")
             set_cable(node, link, plugged=True)
     run("ip", "address", "add", f"{CLIENT}/16", "dev", "office")
     run("ip", "address", "add", "192.168.9.254/24", "dev", "direct")
-    for node in layout.NODES:
+    for node in SERVERS:
         set_bmc(node, reachable=True)
 
 
 def links_of(node: str) -> tuple[str, ...]:
-    return LINKS if node in layout.NODES else LINKS[:1]
+    return LINKS if node in SERVERS else LINKS[:1]
 
 
 def set_cable(node: str, link: str, plugged: bool) -> None:
@@ -139,7 +140,7 @@ def listen(interface: str) -> socket.socket:
 
 def main() -> None:
     start_dhcp()
-    ports = {listen(f"{node}-{link}"): node for node in layout.NODES for link in LINKS}
+    ports = {listen(f"{node}-{link}"): node for node in SERVERS for link in LINKS}
     (layout.RUN / "wire.pid").write_text(str(os.getpid()))
     with open(layout.RECORDS, "a", buffering=1) as log:
         while True:
