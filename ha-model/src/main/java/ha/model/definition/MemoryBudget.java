@@ -1,5 +1,6 @@
 package ha.model.definition;
 
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import ha.model.NodeName;
 import ha.model.definition.ResourceDefinition.Primitive;
