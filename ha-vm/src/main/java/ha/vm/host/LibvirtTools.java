@@ -1,6 +1,7 @@
 package ha.vm.host;
 
 import ha.agents.guest.StartCheck;
+import ha.agents.libvirt.LibvirtQueries;
 import ha.agents.vm.HostQueries;
 import ha.api.job.VmHost.HypervisorFacts;
 import ha.host.domain.CpuModels;
@@ -47,7 +48,7 @@ public record LibvirtTools(StorageTools tools) {
             .orElseThrow(() -> new IOException("virsh domcapabilities reports no machine type")),
         models,
         HostQueries.number(memory, "MemTotal") << 10,
-        HostQueries.number(memory, "MemAvailable") << 10,
+        LibvirtQueries.freeBytes(tools.host()),
         tools.query(VIRSH.assignedMemoryBytes()),
         CpuModels.mitigations(capabilities.extraCpuFeatures()),
         new StartCheck(tools.host()).state(type).uuid(),

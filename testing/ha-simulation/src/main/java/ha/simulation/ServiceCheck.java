@@ -8,7 +8,7 @@ import ha.model.plan.Problem;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.Blueprint.Duty;
 import ha.simulation.cluster.Blueprint.Spread;
-import ha.simulation.cluster.VmRules;
+import ha.simulation.cluster.ConfiguredRules;
 import ha.simulation.fault.Operators;
 import ha.simulation.oracle.PlacementRule;
 import ha.simulation.world.Instance;
@@ -102,7 +102,7 @@ record ServiceCheck(World world) {
                 .flatMap(volume -> whyNotRedundant(volume, leader.get()).stream())
                 .findFirst())
         .or(() ->
-            PlacementRule.violation(new VmRules(leader.get().definitions()), hosts())
+            PlacementRule.violation(new ConfiguredRules(leader.get().definitions()), hosts())
                 .map(wrong ->
                     wrong
                         + "; problems: "

@@ -65,6 +65,21 @@ final class VmChecksTest {
     }
   }
 
+  @Test
+  void countsTheCacheOfZfsAsFreeMemory() {
+    host.files.put(
+        "/proc/spl/kstat/zfs/arcstats",
+        """
+        13 1 0x01 123 33456 4103245519 9911273301
+        name                            type data
+        c_min                           4    536870912
+        size                            4    4831838208
+        l2_size                         4    99999999999
+        """);
+    probe(YAML, AgentResult.NOT_RUNNING);
+    assertThat(attributes).containsEntry(HostReport.MEMORY, "12288");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"libvirt", "xen"})
   void reportsWhatDisappearsLater(String agent) {

@@ -27,7 +27,7 @@ import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.Blueprint.Duty;
 import ha.simulation.cluster.ConfigEditor;
 import ha.simulation.cluster.ConfigEditor.Change;
-import ha.simulation.cluster.VmRules;
+import ha.simulation.cluster.ConfiguredRules;
 import ha.simulation.time.Dice;
 import ha.simulation.world.Machine;
 import ha.simulation.world.ReplicaServer;
@@ -432,7 +432,7 @@ public final class Operators {
         .filter(daemon -> daemon.definitions().vms().size() > 1)
         .ifPresent(daemon -> {
           readConfiguration(daemon);
-          String next = VmRules.randomized(yaml, daemon.definitions(), rules);
+          String next = ConfiguredRules.randomized(yaml, daemon.definitions(), rules);
           submitted.add(world.library().definitions(next).orElseThrow());
           world
               .trace()

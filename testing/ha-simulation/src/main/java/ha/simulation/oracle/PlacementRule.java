@@ -2,7 +2,7 @@ package ha.simulation.oracle;
 
 import ha.model.definition.Definitions;
 import ha.model.plan.PlannedAction;
-import ha.simulation.cluster.VmRules;
+import ha.simulation.cluster.ConfiguredRules;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedDaemon;
 import ha.simulation.world.World;
@@ -46,7 +46,7 @@ public final class PlacementRule {
   void begins(SimulatedDaemon daemon, PlannedAction.Operation action) {
     String vm = action.resource().base();
     if (!List.of("start", "migrate_to").contains(action.operation())
-        || !new VmRules(daemon.definitions()).vms().contains(vm)) {
+        || !new ConfiguredRules(daemon.definitions()).vms().contains(vm)) {
       return;
     }
     update();
@@ -62,7 +62,7 @@ public final class PlacementRule {
               .formatted(
                   vm,
                   target,
-                  obstacle(new VmRules(daemon.definitions()), vm, target).orElseThrow()));
+                  obstacle(new ConfiguredRules(daemon.definitions()), vm, target).orElseThrow()));
     }
   }
 
@@ -75,12 +75,12 @@ public final class PlacementRule {
             .anyMatch(other -> obstacle(rules, other, host).isPresent()));
   }
 
-  private boolean inAny(Predicate<VmRules> test) {
-    return recent.stream().map(seen -> new VmRules(seen.definitions())).anyMatch(test);
+  private boolean inAny(Predicate<ConfiguredRules> test) {
+    return recent.stream().map(seen -> new ConfiguredRules(seen.definitions())).anyMatch(test);
   }
 
   /** Why the VM may not join the VMs that are running on the host. */
-  public static Optional<String> obstacle(VmRules rules, String vm, Machine host) {
+  public static Optional<String> obstacle(ConfiguredRules rules, String vm, Machine host) {
     List<String> others =
         rules.vms().stream()
             .filter(other -> !other.equals(vm) && host.instance(other).isUp())
@@ -94,7 +94,7 @@ public final class PlacementRule {
   }
 
   /** The first mandatory rule or capacity that the running VMs violate. */
-  public static Optional<String> violation(VmRules rules, List<Machine> hosts) {
+  public static Optional<String> violation(ConfiguredRules rules, List<Machine> hosts) {
     for (Machine host : hosts) {
       for (String vm : rules.vms().stream().filter(each -> host.instance(each).isUp()).toList()) {
         Optional<String> wrong =

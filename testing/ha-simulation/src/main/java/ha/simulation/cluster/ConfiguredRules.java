@@ -19,7 +19,7 @@ import java.util.Optional;
  * The placement rules of the typed VMs in a configuration. Every VM counts as 1 GiB, so a server's
  * capacity is a number of VMs.
  */
-public record VmRules(Definitions definitions) {
+public record ConfiguredRules(Definitions definitions) {
   private static final long GIB = 1L << 30;
 
   /** Replaces all rules by random ones, which two servers can always satisfy. */
