@@ -2,9 +2,13 @@ package ha.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.OrderRequest;
 import ha.api.job.VolumeRequest;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Role;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobState;
@@ -111,6 +115,33 @@ final class ReplicaMoveJobTest {
     Job job = VmJobsTest.ended(cluster);
     assertThat(job.state()).as(job.cause()).isEqualTo(JobState.DONE);
     assertMoved(cluster, kept, old, "after the migration");
+  }
+
+  @Test
+  void aStoppedVmLeavesTheServerOnWhichItsVolumeIsPromoted() {
+    ScriptedCluster cluster = prepared(1);
+    assertThat(
+            cluster
+                .ask(
+                    Endpoints.ORDER,
+                    new OrderRequest(
+                        new Order.TargetRoleOrder(VM, Role.STOPPED, Optional.empty(), "")))
+                .succeeded())
+        .isTrue();
+    cluster.pacer.advance(Duration.ofMinutes(1));
+    assertThat(cluster.world.machines()).noneMatch(machine -> machine.instance(VM.value()).isUp());
+    Machine old =
+        cluster.world.machines().stream()
+            .filter(machine -> machine.instance(VOLUME.value()).isUpPromoted())
+            .findFirst()
+            .orElseThrow();
+    Machine kept = cluster.world.machine(1 - old.index());
+
+    VolumeJobsTest.start(cluster, move(kept));
+
+    Job job = VmJobsTest.ended(cluster);
+    assertThat(job.state()).as(job.cause()).isEqualTo(JobState.DONE);
+    assertThat(volume(cluster).nodes()).containsExactly(kept.name(), CAROL);
   }
 
   /** Until the job has given the old replica up, the VM fails over to it. */
