@@ -90,5 +90,6 @@ def placement(run: Run) -> None:
         run.say(f"the replicas on {node.name} have all records: {counts}")
 
 
-scenario("crowded-pair", hosts=STOCK)(crowded_pair)
-scenario("placement", hosts=STOCK)(placement)
+SCENARIOS = {"crowded-pair": crowded_pair, "placement": placement}
+for label, action in SCENARIOS.items():
+    scenario(label, hosts=STOCK)(action)
