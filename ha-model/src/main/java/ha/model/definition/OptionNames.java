@@ -102,13 +102,18 @@ public final class OptionNames {
     public static final String PROMOTED_NODE_MAX = "promoted-node-max";
     public static final String PROMOTE_FOR_MIGRATION = "promote-for-migration";
 
-    /** Set only by an override: the VM may stop for one of a higher priority. */
+    private Resource() {}
+  }
+
+  /** Resource options that only an override sets. */
+  public static final class Internal {
+    /** The VM may stop for one of a higher priority. */
     public static final String DISPLACEABLE = "displaceable";
 
-    /** Set only by an override: the VM stops for a restart, and keeps its room. */
+    /** The VM stops for a restart, and keeps its room. */
     public static final String RESTARTING = "restarting";
 
-    private Resource() {}
+    private Internal() {}
   }
 
   /** Options of an operation. */

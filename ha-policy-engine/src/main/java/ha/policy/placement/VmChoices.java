@@ -110,7 +110,7 @@ final class VmChoices {
     if (!vm.managed || hints.stuck().contains(vm.id)) {
       return List.of(unplaced(state));
     } else if (!state.isWanted()) {
-      boolean returns = home != null && state.has(OptionNames.Resource.RESTARTING);
+      boolean returns = home != null && state.has(OptionNames.Internal.RESTARTING);
       return List.of(returns && home != null ? Choice.fixed(Step.STAY, home.index) : Choice.OFF);
     } else if (target != null && isCandidate(target) && Placer.arrives(places, vm)) {
       return List.of(Choice.fixed(Step.ARRIVE, target.index));

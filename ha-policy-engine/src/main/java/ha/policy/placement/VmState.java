@@ -104,6 +104,6 @@ record VmState(Placements places, Resource vm, List<Resource> volumes) {
   }
 
   boolean isDisplaceable() {
-    return has(OptionNames.Resource.DISPLACEABLE);
+    return has(OptionNames.Internal.DISPLACEABLE);
   }
 }

@@ -204,7 +204,7 @@ final class VmSite {
     List<AttributeSet> defaults = new ArrayList<>(file.resourceDefaults());
     defaults.add(
         AttributeSet.of(
-            "confirmed", Score.ZERO, OptionNames.Resource.DISPLACEABLE, "" + confirmed));
+            "confirmed", Score.ZERO, OptionNames.Internal.DISPLACEABLE, "" + confirmed));
     return mode.addTo(
         new Definitions(
             file.cluster(),

@@ -147,13 +147,13 @@ public final class EffectiveConfig {
       case OperatorOverride.Unmanaged o ->
           option(o.resource(), OptionNames.Resource.MANAGED, "false");
       case OperatorOverride.Displacement o ->
-          option(o.resource(), OptionNames.Resource.DISPLACEABLE, "true");
+          option(o.resource(), OptionNames.Internal.DISPLACEABLE, "true");
       case OperatorOverride.Move o -> move(o);
       case OperatorOverride.ReplicaBehind o ->
           locate(o.key(), o.resource(), Optional.of(Role.PROMOTED), o.node(), Score.MINUS_INFINITY);
       case OperatorOverride.Restart o -> {
         targetRole(o.resource(), Role.STOPPED);
-        option(o.resource(), OptionNames.Resource.RESTARTING, "true");
+        option(o.resource(), OptionNames.Internal.RESTARTING, "true");
       }
     }
   }

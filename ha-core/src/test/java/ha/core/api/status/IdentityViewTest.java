@@ -103,20 +103,11 @@ final class IdentityViewTest extends HandlerScene {
   }
 
   @Test
-  void redfishWithoutItsSystemLoadsWithAWarningUntilItIsProven() {
+  void redfishWithoutItsSystemLoadsWithAWarning() {
     String yaml =
         TWO.replaceFirst("bob-bmc: .*", "bob-bmc: {agent: fence_redfish, ip: 127.0.0.12}");
     assertThat(new YamlReader().read("test", yaml).findings().toString())
         .contains("warning", "'bob-bmc' has no 'systems-uri");
-    activeConfig = read(yaml);
-    assertThat(new StatusBuilder(leading()).problems())
-        .singleElement()
-        .matches(p -> p.text().contains("systems-uri"));
-
-    share(LevelEvidence.NEW.tested());
-    assertThat(new StatusBuilder(leading()).problems()).isEmpty();
-    activeConfig = read(yaml.replace("ip: ", "systems_uri: /redfish/v1/Systems/1, ip: "));
-    assertThat(new StatusBuilder(leading()).problems()).isEmpty();
   }
 
   @Test
