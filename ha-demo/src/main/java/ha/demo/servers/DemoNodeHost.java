@@ -37,6 +37,8 @@ record DemoNodeHost(Path directory) implements NodeHost {
           VolumeRequest.VmRequest.class,
           VolumeRequest.SnapshotRequest.class,
           VolumeRequest.RenameVm.class,
+          VolumeRequest.ReturnVms.class,
+          VolumeRequest.BalanceVms.class,
           VolumeRequest.CreateVolume.class,
           VolumeRequest.GrowVolume.class,
           VolumeRequest.RemoveVolume.class);
