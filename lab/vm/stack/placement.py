@@ -42,9 +42,18 @@ def set_rules(run: Run, rules: str) -> None:
     hactl(run, run.lab.alice, f"apply {file} --strict --timeout 10min")
 
 
+def join(run: Run) -> None:
+    set_rules(run, "{together: [web, mail]}")
+    await_places(run, "the rule has joined the VMs", lambda hosts: not are_apart(hosts))
+    set_rules(run, "")
+
+
 def crowded_pair(run: Run) -> None:
-    """Two writing VMs on alice. Use it with --keep."""
+    """Two writing VMs on one host, unless they are still up. Use it with --keep."""
     lab = run.lab
+    if lab.alice.run("drbdadm sh-ll-dev mail-disk/0")[0] == 0:
+        join(run)
+        return
     lab.boot_fresh_hosts()
     init_and_join(lab)
     for index, (vm, image) in enumerate(GUEST_IMAGES.items()):
@@ -64,19 +73,18 @@ def placement(run: Run) -> None:
     set_rules(run, "{apart: [web, mail]}")
     await_places(run, "the rule has separated the VMs", are_apart)
     homes = places()
-    if lab.ask(lab.alice, "standby bob")[0] == 0:
-        raise LabError("a standby that leaves a VM off has run without --yes")
+    code, answer = lab.ask(lab.alice, "standby bob")
+    if code == 0 or "would shut down and stay off" not in answer:
+        raise LabError(f"a standby has not named the VM that it leaves off: {answer}")
     run.say(lab.hactl(lab.alice, "explain web"))
 
     set_rules(run, "")
-    hactl(run, lab.alice, "standby bob --timeout 10min")
+    hactl(run, lab.alice, "standby bob --yes --timeout 10min")
     await_places(run, "bob is empty", lambda hosts: "bob" not in hosts.values())
     hactl(run, lab.alice, "unstandby bob --timeout 10min")
     await_places(run, "the VM has returned", lambda hosts: hosts == homes)
 
-    set_rules(run, "{together: [web, mail]}")
-    await_places(run, "the rule has joined the VMs", lambda hosts: not are_apart(hosts))
-    set_rules(run, "")
+    join(run)
     hactl(run, lab.alice, "vm balance --yes")
     await_places(run, "the VMs are balanced", are_apart)
 

@@ -21,6 +21,7 @@ import ha.model.yaml.syntax.Finding;
 import ha.pacemaker.cib.Cib;
 import ha.pacemaker.cib.CibReader;
 import ha.pacemaker.cib.FileFormat;
+import ha.policy.whatif.StorageNodes;
 import ha.policy.whatif.WhatIf;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -105,7 +106,7 @@ final class SituationFiles {
     DefinitionsFile text = DefinitionsFile.read(file, context);
     ReadResult read = new YamlReader().lenient().read(text.label(), text.text());
     Definitions all = read.definitions().orElseThrow(() -> broken(text.label(), read));
-    Definitions definitions = all.withoutWitnesses();
+    Definitions definitions = StorageNodes.apply(all.withoutWitnesses());
     Optional<Saved> saved = state.map(this::saved);
     return new SituationFacts(
         name(Path.of(file)),

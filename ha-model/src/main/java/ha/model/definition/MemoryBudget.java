@@ -1,7 +1,5 @@
 package ha.model.definition;
 
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import ha.model.NodeName;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.vm.HostReport;
@@ -10,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * The memory that the nodes have and that the VMs need, in bytes. Every prediction of whether a VM
@@ -24,7 +24,7 @@ public record MemoryBudget(
   public static final long MIN_IN_BYTES = 1L << 30;
 
   private static final Predicate<String> AMOUNT = Pattern.compile("-?\\d{1,18}").asMatchPredicate();
- private static final long MIB = 1L << 20;
+  private static final long MIB = 1L << 20;
   private static final long RESERVE_BYTES = 64 * MIB;
   private static final int RESERVE_DIVISOR = 64;
 
@@ -97,8 +97,6 @@ public record MemoryBudget(
   }
 
   private static Optional<Long> amount(List<AttributeSet> utilization) {
-    return AttributeSet.first(utilization, KIND)
-        .filter(AMOUNT)
-        .map(Long::valueOf);
+    return AttributeSet.first(utilization, KIND).filter(AMOUNT).map(Long::valueOf);
   }
 }

@@ -58,13 +58,15 @@ final class VmLimits {
   List<Limit> limits() {
     List<Resource> users =
         places.facts.primitives.stream()
-            .filter(r -> !r.utilization.isEmpty() || MemoryBudget.needsMemory((Primitive) r.definition))
+            .filter(
+                r -> !r.utilization.isEmpty() || MemoryBudget.needsMemory((Primitive) r.definition))
             .toList();
     List<Limit> limits = new ArrayList<>();
     for (Capacity each : capacities) {
       Node node = each.node();
       long used = 0;
-      for (Resource r : users) { boolean there =
+      for (Resource r : users) {
+        boolean there =
             structure.isVm(r)
                 ? isHeldOn(r, node)
                 : r.active.contains(node)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
+import ha.model.definition.Definitions;
 import ha.model.ledger.PlacementMode;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
@@ -16,13 +17,18 @@ import ha.model.vm.VmOperation.MigrationPhase;
 import ha.model.vm.VmOperation.VmMigration;
 import ha.policy.Scheduler;
 import ha.policy.scenario.World;
+import ha.policy.whatif.LookAhead;
+import ha.policy.whatif.StorageNodes;
+import ha.policy.whatif.WhatIf;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -321,6 +327,20 @@ final class VmPlacementTest {
     site.otherConstraints.add("{apart: [web-disk.promoted, db-disk.promoted]}");
 
     assertThat(changes()).singleElement().asString().endsWith("MIGRATE bob");
+  }
+
+  @Test
+  void aSimulatedFileKeepsAVmOnItsStorageNodes() {
+    site.server("carol", 16);
+    site.vm("web", 2).keys = ", storage: {nodes: [bob, carol]}";
+    site.vm("web").prefers.put("alice", 100);
+    Definitions file = StorageNodes.apply(site.definitions());
+    LookAhead ahead =
+        new LookAhead(
+            file, VmSite.NOW, start -> new TreeMap<>(Map.of("promotion-" + start.base(), "10000")));
+    Plan settled = Scheduler.decide(file, ahead.settled(WhatIf.allUp(file)), VmSite.NOW);
+
+    assertThat(VmSite.decision(settled, "web").activeOn()).containsExactly(BOB);
   }
 
   @Test

@@ -9,6 +9,7 @@ import ha.model.yaml.YamlReader;
 import ha.policy.Scheduler;
 import ha.policy.whatif.Injection;
 import ha.policy.whatif.LookAhead;
+import ha.policy.whatif.StorageNodes;
 import ha.policy.whatif.WhatIf;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -75,27 +76,35 @@ final class VmPlacementTime {
     yaml.append("fence-devices:\n");
     for (int i = 1; i <= servers; i++) {
       yaml.append(
-          "  bmc%d: {agent: ipmi, address: 198.51.100.%1$d, user: ha, password-file: bmc}\n".formatted(i));
+          "  bmc%d: {agent: ipmi, address: 198.51.100.%1$d, user: ha, password-file: bmc}\n"
+              .formatted(i));
     }
     yaml.append("vms:\n");
     for (int i = 0; i < VMS; i++) {
       yaml.append(
-          "  vm%d: {memory: %dG, disks: {root: {size: 1G}}, priority: %d}\n"
-              .formatted(i, 1 + random.nextInt(8), 10 * random.nextInt(3)));
+          "  vm%d: {memory: %dG, disks: {root: {size: 1G}}, priority: %d, storage: {nodes: [n%d, n%d]}}\n"
+              .formatted(
+                  i,
+                  1 + random.nextInt(8),
+                  10 * random.nextInt(3),
+                  1 + i % servers,
+                  1 + (i + 1) % servers));
     }
     yaml.append("constraints:\n");
     for (int i = 0; i < RULES; i++) {
       yaml.append(
           "  - {%s: [vm%d, vm%d]%s}\n"
-              .formatted(i % 3 == 0 ? "together" : "apart", i, RULES + random.nextInt(VMS - RULES), i % 2 == 0 ? "" : ", score: 100"));
+              .formatted(
+                  i % 3 == 0 ? "together" : "apart",
+                  i,
+                  RULES + random.nextInt(VMS - RULES),
+                  i % 2 == 0 ? "" : ", score: 100"));
     }
-    for (int i = 0; i < VMS && servers > 2; i++) {
-      // As in a running cluster, the two replicas of a volume cannot move.
-      yaml.append("  - {location: vm%d-disk, node: n%d, score: -INFINITY}\n".formatted(i, 1 + i % servers));
-    }
+
     return new YamlReader()
         .read("site.yaml", yaml.toString().getBytes(StandardCharsets.UTF_8))
         .definitions()
+        .map(StorageNodes::apply)
         .orElseThrow();
   }
 }

@@ -41,7 +41,8 @@ public record MoveForecast(
     Optional<Long> spareMemory,
     boolean outdated) {
   public static final MoveForecast NONE =
-      new MoveForecast(Optional.empty(), Map.of(), Map.of(), Optional.empty(), Optional.empty(), false);
+      new MoveForecast(
+          Optional.empty(), Map.of(), Map.of(), Optional.empty(), Optional.empty(), false);
 
   static final String CHANGED = "the cluster has changed since the last check";
 
