@@ -80,7 +80,7 @@ export const standby = (node) => ({
   label: "Standby",
   title: `Put ${node} in standby`,
   meaning:
-    "All resources move to other nodes. The node only keeps its replicas until the standby ends.",
+    "All resources leave the node. The node only keeps its replicas until the standby ends.",
   line: ["standby", node],
   order: { type: "StandbyOrder", node, on: true },
   role: "OPERATOR",

@@ -81,7 +81,7 @@ function Form({ command, status, onAccepted }) {
       answered(preview, effect),
     ),
     field(
-      name ? "Reason, for the history" : "Reason, for the history (optional)",
+      name ? "Reason, for the history (required)" : "Reason, for the history (optional)",
       reason,
       setReason,
     ),

@@ -18,7 +18,7 @@ const CHECKS = {
 };
 
 const PROOFS = {
-  UNPROVEN: "The device has never been seen to fence this server.",
+  UNPROVEN: "The device has never stopped this server while it was running.",
   GUID: "The system GUID matches, but the device was never tested with a power cycle.",
   REAL_FENCE: "A real test has shown that the device fences this server.",
   NOT_NEEDED: "",

@@ -50,6 +50,11 @@ final class VmRequestGuardTest {
   }
 
   @Test
+  void aMoveNamesTheOtherVmsThatMigrate() throws Refusal {
+    assertThat(webNeedsDb().order(move("db", BOB))).endsWith("; web also migrates, to bob");
+  }
+
+  @Test
   void aMoveToABannedServerIsRefused() {
     var scene = new TypedVmScene(vm("web", 2, ALICE, "avoids: {bob: never}"));
 

@@ -182,7 +182,7 @@ record ColocationScores(Placements places) {
     return places.plannedRole(places.facts.bundles.childOr(copy));
   }
 
-  static Reason notInRole(Resource clone, Colocation c) {
+  private static Reason notInRole(Resource clone, Colocation c) {
     Role role = c.primaryRole().orElse(Role.STARTED);
     return role == Role.PROMOTED
         ? reason(c, clone, Relation.NOT_PROMOTED, -Scores.INFINITY)
@@ -324,7 +324,8 @@ record ColocationScores(Placements places) {
     return reason(c, other, relation, "", score);
   }
 
-  static Reason reason(Colocation c, Resource other, Relation relation, String detail, int score) {
+  private static Reason reason(
+      Colocation c, Resource other, Relation relation, String detail, int score) {
     String rule = c.kind().equals("group") ? "group" : "colocation";
     return Reason.of(rule, new Together(rule + " " + c.id(), other.id, relation, detail))
         .by(c.id(), c.position())

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Records why each typed VM did not get the other nodes, and reports those that are misplaced. */
 final class VmReasons {
@@ -66,7 +67,7 @@ final class VmReasons {
         }
       }
       if (vm.managed && own.state.isWanted() && own.isCandidate(node) && !own.waitsForReplicas) {
-        addScoredRules(vm, node);
+        addScoredRules(vm, node, own.state.source());
         if (node.index != chosen.server()) {
           Reason why = whyNot(own, node);
           obstacles.add(why.text());
@@ -87,13 +88,17 @@ final class VmReasons {
     }
   }
 
-  private void addScoredRules(Resource vm, Node node) {
+  private void addScoredRules(Resource vm, Node node, @Nullable Node source) {
     int index = rules.of(vm);
     for (Rule rule : plan.rulesOf(index)) {
       if (rule.bond() == Bond.SCORED && plan.of(rule.partnerOf(index)).server() == node.index) {
-        places
-            .scores(vm)
-            .note(node.index, rules.reason(rule, index, Relation.THERE, "", rule.score()));
+        Reason reason = rules.reason(rule, index, Relation.THERE, "", rule.score());
+        places.scores(vm).note(node.index, reason);
+        boolean isCause = rule.score() < 0 ? node == source : node.index == plan.of(index).server();
+        if (isCause && source != null && source.index != plan.of(index).server()) {
+          String where = node.name.value();
+          places.of(vm).leaves = rules.reason(rule, index, Relation.ELSEWHERE, where, rule.score());
+        }
       }
     }
   }

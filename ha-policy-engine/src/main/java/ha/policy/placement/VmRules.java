@@ -1,6 +1,8 @@
 package ha.policy.placement;
 
+import ha.model.Score;
 import ha.model.plan.Meaning.Awaits;
+import ha.model.plan.Meaning.Together;
 import ha.model.plan.Meaning.Together.Relation;
 import ha.model.plan.Reason;
 import ha.policy.facts.Resource;
@@ -100,7 +102,9 @@ final class VmRules {
     Resource other = structure.vms.get(rule.partnerOf(vm));
     Colocation c = colocations.get(rule);
     if (c != null) {
-      return ColocationScores.reason(c, other, relation, detail, score);
+      return Reason.of("colocation", new Together("the rule " + c.id(), other.id, relation, detail))
+          .by(c.id(), c.position())
+          .scoring(Score.of(score));
     }
     var order = Objects.requireNonNull(needs.get(rule)).constraint();
     return Reason.of(

@@ -160,7 +160,7 @@ final class BruteForce {
   private long score(int v, int s) {
     Guest g = guests.get(v);
     String name = servers.get(s).name;
-    long own = g.prefers.getOrDefault(name, 0) + (s == from[v] ? g.stickiness : 0);
+    long own = (long) g.prefers.getOrDefault(name, 0) + (s == from[v] ? g.stickiness : 0);
     return (name.equals(g.movedTo) ? 1_000_000 : own) + g.replicas.getOrDefault(name, 0);
   }
 

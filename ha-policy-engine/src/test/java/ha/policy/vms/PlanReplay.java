@@ -52,7 +52,7 @@ final class PlanReplay {
         }
       }
       assertThat(running).as("the actions wait for each other").isNotEmpty();
-      int done = running.remove(random.nextInt(running.size()));
+      int done = running.remove(/* index */ random.nextInt(running.size()));
       replay.end(plan.actions().get(done));
       plan.orders().stream()
           .filter(order -> order.before() == done)

@@ -91,6 +91,10 @@ final class VmPlacementTest {
     site.server("bob").standing = Standing.MEMBER;
     site.vm("dns2").on("alice");
     assertThat(changes()).singleElement().asString().endsWith("MIGRATE bob");
+    assertThat(site.plan().decisions())
+        .filteredOn(decision -> decision.kind() == Decision.Kind.MIGRATE)
+        .allMatch(
+            moved -> moved.reasons().getFirst().text().startsWith("the rule apart-dns1-dns2"));
   }
 
   @Test

@@ -100,7 +100,8 @@ public record VolumeReplication(
     if (!inSync) {
       new ReplicaRecords(context).requireCurrent(volume.name(), move.kept());
     }
-    Optional<NodeName> from = move.from().filter(context.definitions().nodes()::containsKey);
+    Optional<NodeName> from =
+        move.from().filter(node -> context.definitions().nodes().containsKey(node));
     if (from.isPresent() && !context.isConfirmedOff(from.get())) {
       preflight.host(from.get());
     }

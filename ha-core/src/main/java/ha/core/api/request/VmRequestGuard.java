@@ -25,12 +25,15 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.message.Fix;
+import ha.model.plan.Decision;
+import ha.model.plan.Plan;
 import ha.model.yaml.check.ResourceDependencies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Refuses a request that a VM could not follow now, or that would leave it off unannounced. */
 public record VmRequestGuard(ApiView view, Definitions definitions, Decider decider) {
@@ -139,8 +142,8 @@ public record VmRequestGuard(ApiView view, Definitions definitions, Decider deci
     if (request.entries().isEmpty() || vms.isEmpty() || !mayBeRefused(order)) {
       return request;
     }
-    PlanSummary summary =
-        PlanSummaries.of(after(request.entries()).plan(), view, Optional.of(order));
+    Plan plan = after(request.entries()).plan();
+    PlanSummary summary = PlanSummaries.of(plan, view, Optional.of(order));
     List<ResourceId> off = summary.leftOff().stream().map(PlanSummary.VmLeftOff::vm).toList();
     Set<ResourceId> unexpected = new TreeSet<>(off);
     if (order instanceof Order.RestartOrder restart) {
@@ -159,9 +162,26 @@ public record VmRequestGuard(ApiView view, Definitions definitions, Decider deci
           "the request would also shut down " + Phrases.list(unexpected) + UNCHANGED,
           Fix.advice("repeat the request to see a new preview, or add --yes to accept that"));
     }
-    return off.isEmpty()
-        ? request
-        : withNote(request, "; this leaves " + Phrases.list(off) + " off");
+    String note = off.isEmpty() ? "" : "; this leaves " + Phrases.list(off) + " off";
+    return withNote(request, note + otherMigrations(order, plan));
+  }
+
+  /** A move can take a partner along, or make another VM give way. */
+  private String otherMigrations(Order order, Plan plan) {
+    if (!(order instanceof Order.MigrateOrder move)) {
+      return "";
+    }
+    Set<ResourceId> known = new TreeSet<>(vmsIn(move.resource()));
+    new IndexedDefinitions(definitions).vmOf(move.resource()).ifPresent(known::add);
+    view.plan().decisions().stream()
+        .filter(decision -> decision.kind() == Decision.Kind.MIGRATE)
+        .forEach(decision -> known.add(decision.resource()));
+    return plan.decisions().stream()
+        .filter(
+            d -> d.kind() == Decision.Kind.MIGRATE && definitions.vms().containsKey(d.resource()))
+        .filter(d -> !known.contains(d.resource()))
+        .map(d -> "; " + d.resource() + " also migrates, to " + d.to().orElseThrow())
+        .collect(Collectors.joining());
   }
 
   private static ToCommit withNote(ToCommit request, String note) {

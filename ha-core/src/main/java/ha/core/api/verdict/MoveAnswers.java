@@ -274,7 +274,7 @@ record MoveAnswers(JudgedVm vm, MoveForecast forecast) {
             answer.doubt(
                 VerdictCode.FENCING_NOT_TESTED.reason(
                     source,
-                    "the fence device %s has never been seen to fence %s"
+                    "the fence device %s has never stopped %s while it was running"
                         .formatted(check.device(), source),
                     Fix.hactl("patch", source)
                         .after("to test it while the VMs keep running, run"))));
