@@ -73,7 +73,8 @@ final class VmReasons {
           obstacles.add(why.text());
           places.scores(vm).note(node.index, why);
           if (node == own.state.source() && why.score().isPresent()) {
-            places.of(vm).leaves = why;
+            boolean yields = why.rule().equals(Decision.MEMORY);
+            places.of(vm).leaves = yields ? note(vm + " makes room on " + node) : why;
           }
         }
       }

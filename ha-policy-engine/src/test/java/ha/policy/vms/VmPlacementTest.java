@@ -180,6 +180,8 @@ final class VmPlacementTest {
         .containsExactlyInAnyOrder("web MIGRATE bob", "mail MIGRATE alice");
     assertThat(after(plan, index(plan, "stop", "mail")))
         .contains(index(plan, "promote", "web-disk"));
+    assertThat(VmSite.decision(plan, "mail").reasons().getFirst().text())
+        .isEqualTo("mail makes room on bob");
   }
 
   /** The only exception to S10: the way to the best placement needs two migrations of one VM. */

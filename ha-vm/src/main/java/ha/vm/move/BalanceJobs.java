@@ -155,9 +155,9 @@ public record BalanceJobs(JobDraft draft) {
     JobContext context = draft.context();
     return context.record().history().stream()
         .anyMatch(event ->
-            event.is(MigrationSteps.MigrationSkipped.class)
-                && event.resource().equals(Optional.of(vm))
-                && event.at().plus(AFTER_FAILURE).isAfter(context.at()));
+            event.resource().equals(Optional.of(vm))
+                && event.at().plus(AFTER_FAILURE).isAfter(context.at())
+                && event.is(MigrationSteps.MigrationSkipped.class));
   }
 
   /** A schedule would log a warning as a failure, every time. */

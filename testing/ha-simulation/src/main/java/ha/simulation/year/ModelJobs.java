@@ -60,7 +60,11 @@ final class ModelJobs {
   }
 
   private void check(JobSchedule schedule) {
-    for (JobSchedule.DueRequest due : schedule.due().apply(cluster.scheduleInput())) {
+    JobSchedule.ScheduleInput state = cluster.scheduleInput();
+    if (!schedule.used().test(state.definitions(), state.record())) {
+      return;
+    }
+    for (JobSchedule.DueRequest due : schedule.due().apply(state)) {
       boolean started = false;
       try {
         started = cluster.submit(due.request(), Job.DAEMON + cluster.leader()).job().isPresent();
