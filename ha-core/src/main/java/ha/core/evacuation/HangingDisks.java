@@ -25,6 +25,7 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.message.Described;
+import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction.FenceMode;
@@ -45,6 +46,8 @@ import java.util.stream.Collectors;
 
 /** Decides whether a server may be fenced because the disk of a promoted volume hangs there. */
 public record HangingDisks(ApiView view, Definitions definitions) {
+  private static final String NO_ROOM = "no other server has enough free capacity for ";
+
   /** A second reboot would not repair the disk, and could move the VMs back and forth. */
   private static final Duration COOLDOWN = Duration.ofDays(1);
 
@@ -161,14 +164,23 @@ public record HangingDisks(ApiView view, Definitions definitions) {
             .filter(d -> d.activeOn().contains(node) || stopping.contains(d.resource()))
             .filter(d -> d.blocked() || !placed.contains(d.resource()))
             .findFirst()
-            .map(d -> d.resource() + " could not start on another server");
+            .map(d ->
+                lacksRoom(d)
+                    ? NO_ROOM + d.resource()
+                    : d.resource() + " could not start on another server");
     if (unplaced.isPresent()) {
       return unplaced;
     }
     placed.removeAll(placedElsewhere(MemoryCapacity.enforced(inputs).decide(decider), node));
     return Optional.of(List.copyOf(placed))
         .filter(left -> !left.isEmpty())
-        .map(left -> "no other server has enough free capacity for " + Phrases.few(left, 3, ", "));
+        .map(left -> NO_ROOM + Phrases.few(left, 3, ", "));
+  }
+
+  private static boolean lacksRoom(Decision vm) {
+    return vm.nodes().stream()
+        .flatMap(node -> node.contributions().stream())
+        .anyMatch(reason -> reason.rule().equals(Decision.MEMORY));
   }
 
   private static Set<ResourceId> placedElsewhere(Plan plan, NodeName node) {
