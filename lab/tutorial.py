@@ -222,7 +222,7 @@ class Lab:
     password: Callable[[str], str] = lambda _: ""
     """Returns what to type at a password prompt on a host."""
     placeholders: Sequence[str] = ()
-    """Words such as CODE, which take their value from one command's output and are replaced in later commands and answers."""
+    """Words such as CODE, whose value comes from a command's output and is used in later commands and answers."""
     finished: Callable[[str, str], None] = lambda _host, _output: None
     """Receives the host and the output of each command that has exited."""
 

@@ -79,8 +79,7 @@ export const cleanup = (resource, node) => ({
 export const standby = (node) => ({
   label: "Standby",
   title: `Put ${node} in standby`,
-  meaning:
-    "All resources leave the node. The node only keeps its replicas until the standby ends.",
+  meaning: "All resources leave the node. The node only keeps its replicas until the standby ends.",
   line: ["standby", node],
   order: { type: "StandbyOrder", node, on: true },
   role: "OPERATOR",
