@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the placement of the typed VMs expects from the actions.
+ * The steps of the typed VMs that the actions must carry out.
  *
  * @param tight the nodes on which not all VMs fit
  * @param contested true if a VM stays off, or stops, because of another one
