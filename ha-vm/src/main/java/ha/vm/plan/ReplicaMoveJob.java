@@ -35,7 +35,7 @@ import java.util.TreeMap;
 
 /** Plans the job that moves a replica of a VM to another server, while the VM runs. */
 record ReplicaMoveJob(JobContext context, JobDraft draft, VmPlanner planner, ReplicaMove move) {
-  /** What a link of 1 Gbit/s carries, in MiB/s. */
+  /** The throughput of a 1 Gbit/s link, in MiB/s. */
   private static final int GIGABIT_RATE = 100;
 
   JobPlan plan() throws Refusal, InvalidVmException {
