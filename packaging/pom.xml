@@ -129,7 +129,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- A script generates the man pages with JDK 25, because Maven may run on an older Java. -->
+            <!-- A script generates the man pages. -->
             <id>manual</id>
             <phase>${documents.phase}</phase>
             <goals><goal>run</goal></goals>

@@ -25,7 +25,6 @@ retry() {
   return 1
 }
 
-# With JDK 25, the compiler runs inside Maven, which is faster.
 use_jdk() {
   local java_home=
   # shellcheck source=/dev/null

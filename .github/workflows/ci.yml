@@ -20,7 +20,7 @@ jobs:
     timeout-minutes: 60
     container:
       # The stages install Debian's packages, and need mounts, namespaces and loop devices.
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5

@@ -6,7 +6,7 @@
 #   find_java 25 jdk.compiler   ... that has this module (a JDK rather than a JRE)
 #
 # Sets java_home and java_release (its file "release", up to the line with the version) and returns 0, or explains on stderr
-# what to install and returns 1. JAVA_HOME stays as it is: Maven may run on an older Java.
+# what to install and returns 1.
 
 find_java() {
   fj_least=$1

@@ -8,7 +8,7 @@ run_maven() {
   rm_log=$1
   shift
   if ! command -v mvn >/dev/null; then
-    echo "Maven (mvn, 3.8.6 or newer) is not in PATH; on Debian and Ubuntu: apt-get install maven" >&2
+    echo "Maven (mvn, 3.10 or newer) is not in PATH; see https://maven.apache.org/install.html" >&2
     return 1
   fi
   mkdir -p "$(dirname -- "$rm_log")"
@@ -36,9 +36,7 @@ is_newest() {
 }
 
 rm_try() (
-  if [ -z "${JAVA_HOME:-}" ] && ! command -v java >/dev/null; then
-    export JAVA_HOME="$java_home"
-  fi
+  export JAVA_HOME="$java_home"
   cd -- "$root" || exit
   # A pipeline has only the status of its last command, so Maven's status is passed on descriptor 3.
   rm_status=$({ { mvn -B -ntp "$@" 2>&1 3>&- && echo ok >&3; } | tee -a "$rm_log" |

@@ -13,5 +13,6 @@ runs:
         chown -R root: .
         cp -rL "$JAVA_HOME" /opt/jdk-25
         echo JAVA_HOME=/opt/jdk-25 >>"$GITHUB_ENV"
-        apt-get -qq update
-        apt-get -qq -y --no-install-recommends install maven
+        maven=3.10.3
+        curl -fsSL "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$maven/apache-maven-$maven-bin.tar.gz" | tar -xzC /opt
+        ln -s "/opt/apache-maven-$maven/bin/mvn" /usr/local/bin/mvn
