@@ -5,6 +5,7 @@ import ha.model.Score;
 import ha.model.definition.Constraint.Discovery;
 import ha.model.ledger.OperatorOverride.Move;
 import ha.model.plan.Reason;
+import ha.model.snapshot.OperationRecord;
 import ha.policy.facts.DecisionFacts;
 import ha.policy.facts.NextRole;
 import ha.policy.facts.Node;
@@ -12,9 +13,12 @@ import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
 import ha.policy.vms.VmLayout;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,7 @@ public final class Placements {
 
   private final List<Place> places;
   private final List<NodeCapacity> rooms;
+  private final Map<Node, Map<String, List<OperationRecord>>> histories = new HashMap<>();
 
   public Placements(DecisionFacts facts) {
     this.facts = facts;
@@ -69,6 +74,15 @@ public final class Placements {
     if (rule.mandatory()) {
       colocations.remove(rule);
     }
+  }
+
+  /** The operations of a resource on a node. The index saves a scan of the history for each VM. */
+  List<OperationRecord> historyOf(Resource r, Node node) {
+    return histories
+        .computeIfAbsent(
+            node,
+            _ -> node.history().stream().collect(Collectors.groupingBy(op -> op.resource().base())))
+        .getOrDefault(r.id.base(), List.of());
   }
 
   public VmSteps vmSteps() {

@@ -93,6 +93,10 @@ final class VmChoices {
     return state.isWanted() && state.runs() && source != null && isCandidate(source);
   }
 
+  boolean isStuck() {
+    return hints.stuck().contains(vm.id);
+  }
+
   boolean isLive() {
     return state.isLive() && !hints.cold().contains(vm.id);
   }
@@ -107,7 +111,7 @@ final class VmChoices {
   List<Choice> all(Predicate<Node> isPreferred, boolean yields, boolean displaceable) {
     Node target = vm.partialTarget;
     Node home = state.home();
-    if (!vm.managed || hints.stuck().contains(vm.id)) {
+    if (!vm.managed || isStuck()) {
       return List.of(unplaced(state));
     } else if (!state.isWanted()) {
       boolean returns = home != null && state.has(OptionNames.Internal.RESTARTING);

@@ -59,10 +59,7 @@ final class VmPlacement {
     limits = new VmLimits(places, structure);
     upgraded = PlacementMode.of(places.facts.definitions) == PlacementMode.UPGRADED;
     structure.vms.forEach(vm -> needs.put(vm, limits.needs(vm)));
-    plan =
-        structure.rounds.isEmpty()
-            ? search(_ -> false, Set.of())
-            : place(structure.rounds.getFirst());
+    plan = place(structure.rounds.isEmpty() ? List.of() : structure.rounds.getFirst());
     structure.rounds.stream().skip(1).forEach(round -> plan = place(round));
   }
 
@@ -131,9 +128,9 @@ final class VmPlacement {
     int fencedBelow = highestVictim;
     Predicate<Resource> mayStop =
         vm -> vm.priority < (state(vm).isDisplaceable() ? confirmedBelow : fencedBelow);
-    return round.stream().anyMatch(mayStop)
-        ? search(vm -> stopsWithItsUsers(vm, mayStop, round.size()), unentitled)
-        : plain;
+    Set<Resource> displaceable =
+        withoutNeeded(round.stream().filter(mayStop).collect(Collectors.toSet()));
+    return displaceable.isEmpty() ? plain : search(displaceable::contains, unentitled);
   }
 
   private boolean isInterrupted(Resource vm, Choice choice) {
@@ -149,12 +146,18 @@ final class VmPlacement {
                 && !vm.known.contains(node));
   }
 
-  private boolean stopsWithItsUsers(Resource vm, Predicate<Resource> mayStop, int depth) {
-    return depth > 0
-        && mayStop.test(vm)
-        && structure.needs.stream()
-            .filter(need -> need.first() == vm && need.lasting() && need.vm().isActive())
-            .allMatch(need -> stopsWithItsUsers(need.vm(), mayStop, depth - 1));
+  /** A VM stops only if every running VM that needs it may stop too. */
+  private Set<Resource> withoutNeeded(Set<Resource> displaceable) {
+    boolean removed;
+    do {
+      removed = false;
+      for (VmStructure.Need need : structure.needs) {
+        if (need.lasting() && need.vm().isActive() && !displaceable.contains(need.vm())) {
+          removed |= displaceable.remove(need.first());
+        }
+      }
+    } while (removed);
+    return displaceable;
   }
 
   private int priority(Resource vm) {
@@ -224,10 +227,14 @@ final class VmPlacement {
   }
 
   private Reason displacedBy(Resource vm, VmPlan found) {
-    List<Resource> higher =
+    int server = found.problem().vms().get(rules.of(vm)).source();
+    List<Resource> entering =
         structure.vms.stream()
             .filter(other -> other.priority > vm.priority && found.of(rules.of(other)).enters())
             .toList();
+    List<Resource> there =
+        entering.stream().filter(other -> found.of(rules.of(other)).server() == server).toList();
+    List<Resource> higher = there.isEmpty() ? entering : there;
     return Reason.of(
         Decision.DISPLACED,
         vm + " stops to make room for a higher priority: " + Phrases.few(higher, 5, ", "));

@@ -129,6 +129,9 @@ final class VmReasons {
     if (vm.pendingStart != null || vm.partialTarget != null || !vm.dangling.isEmpty()) {
       return "the current start or migration of " + vm + " finishes first";
     }
+    if (own.isStuck()) {
+      return vm + " cannot leave its server now, because its stop is blocked";
+    }
     return own.isLive()
         ? "no VM migrates for a new reason until the configuration is changed after the upgrade"
         : vm + " cannot migrate live now, and only a preference or a move would restart it";

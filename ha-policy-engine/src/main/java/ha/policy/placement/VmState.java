@@ -5,7 +5,9 @@ import ha.model.definition.OptionNames;
 import ha.model.ledger.OperatorOverride.Move;
 import ha.model.plan.Reason;
 import ha.model.snapshot.CannotRun;
+import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
+import ha.policy.facts.FailCounts;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
@@ -54,12 +56,27 @@ record VmState(Placements places, Resource vm, List<Resource> volumes) {
       return source();
     }
     return places.facts.nodes.stream()
-        .filter(node -> node.sound() && isPromotedOn(node) && vm.historyIds.containsKey(node))
-        .filter(node ->
-            node.history().stream()
-                .anyMatch(op -> op.resource().equals(vm.id) && op.operation().equals("stop")))
+        .filter(node -> node.sound() && isPromotedOn(node) && hasStoppedSincePromotion(node))
         .findFirst()
         .orElse(null);
+  }
+
+  private boolean hasStoppedSincePromotion(Node node) {
+    int promoted =
+        volumes.stream()
+            .flatMap(volume -> volume.primitives().stream())
+            .mapToInt(replica -> lastCall(replica, "promote", node))
+            .max()
+            .orElse(-1);
+    return lastCall(vm, "stop", node) > promoted;
+  }
+
+  private int lastCall(Resource r, String operation, Node node) {
+    return places.historyOf(r, node).stream()
+        .filter(op -> op.operation().equals(operation))
+        .mapToInt(OperationRecord::callId)
+        .max()
+        .orElse(-1);
   }
 
   /** Whether it could migrate live, as far as that is known before the actions are ordered. */
@@ -82,14 +99,23 @@ record VmState(Placements places, Resource vm, List<Resource> volumes) {
         && bans.stream().allMatch(ban -> ban.definition().filter(Move::isKey).isPresent());
   }
 
-  /** Whether a fence has stopped it, or is about to. */
+  /**
+   * Whether a fence takes its server, or has taken it. A VM that stopped elsewhere is no victim.
+   */
   boolean isFenceVictim() {
-    return source() == null
+    return home() == null
+        && !(volumes.isEmpty() && hasFailedOnAWorkingNode())
         && places.facts.nodes.stream()
             .anyMatch(node ->
                 node.unclean
                     ? vm.active.contains(node)
                     : node.standing == Standing.FENCED && isAllowedOn(node));
+  }
+
+  /** Disk files have no promotion that shows where the VM last ran. */
+  private boolean hasFailedOnAWorkingNode() {
+    return places.facts.nodes.stream()
+        .anyMatch(node -> node.sound() && !FailCounts.failures(vm, node).isEmpty());
   }
 
   private boolean isAllowedOn(Node node) {

@@ -288,6 +288,31 @@ final class VmPlacementTest {
   }
 
   @Test
+  void aVmThatStoppedOnTheSurvivorDisplacesNone() {
+    site.vm("test", 10).on("alice").priority(-10);
+    site.vm("erp", 10).on("alice").priority(100).wanted = false;
+    site.server("bob").standing = Standing.FENCED;
+    World world = site.world();
+    world.carryOut(plan(world));
+    site.vm("erp").wanted = true;
+
+    assertThat(site.changes(plan(world))).isEmpty();
+  }
+
+  @Test
+  void aVmThatHadLeftTheSurvivorStillDisplacesAfterItsPromotion() {
+    site.vm("test", 10).on("alice").priority(-10);
+    site.vm("erp", 10).priority(100);
+    site.server("bob").standing = Standing.FENCED;
+    World world = site.world();
+    world.done(ALICE, new ResourceId("erp"), AgentRef.builtIn("libvirt"), "stop", Duration.ZERO, 0);
+    world.done(
+        ALICE, new ResourceId("erp-disk"), AgentRef.builtIn("drbd"), "promote", Duration.ZERO, 0);
+
+    assertThat(site.changes(plan(world))).containsExactlyInAnyOrder("test STOP", "erp START alice");
+  }
+
+  @Test
   void aHigherPriorityNeedsAConfirmationWithoutAFence() {
     site.vm("test", 10).on("alice").priority(-10);
     site.vm("other", 10).on("bob");

@@ -8,7 +8,9 @@ import ha.simulation.world.SimulatedDaemon;
 import ha.simulation.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -23,6 +25,10 @@ public final class PlacementRule {
   /** The configurations that an operation may stem from. */
   private final List<Seen> recent = new ArrayList<>();
 
+  private final Map<String, Home> homes = new HashMap<>();
+
+  private record Home(Machine host, long boot) {}
+
   private record Seen(Definitions definitions, Duration at) {}
 
   PlacementRule(World world, RunVerdict verdict) {
@@ -34,6 +40,9 @@ public final class PlacementRule {
     Duration now = world.timeline().now();
     recent.removeIf(seen -> seen.at().plus(QUEUED).compareTo(now) < 0);
     for (Machine host : world.machines()) {
+      world.volumes().stream()
+          .filter(volume -> host.instance(volume.user()).isActive())
+          .forEach(volume -> homes.put(volume.user(), new Home(host, host.powerNumber())));
       host.daemon()
           .map(SimulatedDaemon::definitions)
           .ifPresent(definitions -> {
@@ -66,13 +75,19 @@ public final class PlacementRule {
     }
   }
 
-  /** Whether a VM of a higher priority is down, and cannot start beside this one. */
+  /** Whether a VM of a higher priority is down elsewhere, and cannot start beside this one. */
   boolean isInTheWay(String vm, Machine host) {
     return inAny(rules ->
         rules.vms().stream()
             .filter(other -> rules.priority(other) > rules.priority(vm))
             .filter(other -> world.machines().stream().noneMatch(m -> m.instance(other).isUp()))
+            .filter(other -> !isAtHome(other, host))
             .anyMatch(other -> obstacle(rules, other, host).isPresent()));
+  }
+
+  /** A VM that was running on this host since its boot has not been stopped by a fence. */
+  private boolean isAtHome(String vm, Machine host) {
+    return new Home(host, host.powerNumber()).equals(homes.get(vm));
   }
 
   private boolean inAny(Predicate<ConfiguredRules> test) {
