@@ -22,18 +22,19 @@ public final class StorageNodes {
           List<NodeName> named = spec.storageNodes();
           file.servers().stream()
               .filter(node -> !named.isEmpty() && !named.contains(node))
-              .forEach(node -> all.add(ban(spec.volume(vm), node)));
+              .forEach(node -> all.add(ban(spec.volume(vm), node, Constraint.Discovery.ALWAYS)));
         });
     return file.withConstraints(all);
   }
 
-  private static Constraint ban(ResourceId volume, NodeName node) {
+  /** Keeps a volume or VM off a node on which it does not exist. */
+  public static Constraint ban(ResourceId volume, NodeName node, Constraint.Discovery probes) {
     return new Constraint.Location(
         volume + "-not-created-on-" + node,
         new Constraint.Selector.Ids(List.of(volume)),
         Optional.empty(),
         new Constraint.Preference.OfNode(node, Score.MINUS_INFINITY),
-        Constraint.Discovery.ALWAYS,
+        probes,
         SourcePosition.NONE);
   }
 }

@@ -3,11 +3,9 @@ package ha.core.controller.plan;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
-import ha.model.Score;
 import ha.model.definition.Constraint;
 import ha.model.definition.Definitions;
 import ha.model.definition.DrbdVolumes;
-import ha.model.definition.SourcePosition;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
@@ -15,6 +13,7 @@ import ha.model.ledger.OperatorOverride;
 import ha.model.ownership.VolumeUsers;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
+import ha.policy.whatif.StorageNodes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -91,18 +90,15 @@ public final class UnfinishedVms {
     return nodes;
   }
 
-  private static List<Constraint.Location> onlyOn(
+  private static List<Constraint> onlyOn(
       ResourceId resource, List<NodeName> nodes, Definitions definitions) {
     return definitions.nodes().keySet().stream()
         .filter(node -> !nodes.contains(node))
         .map(node ->
-            new Constraint.Location(
-                resource + "-not-created-on-" + node,
-                new Constraint.Selector.Ids(List.of(resource)),
-                Optional.empty(),
-                new Constraint.Preference.OfNode(node, Score.MINUS_INFINITY),
-                nodes.isEmpty() ? Constraint.Discovery.NEVER : Constraint.Discovery.ALWAYS,
-                SourcePosition.NONE))
+            StorageNodes.ban(
+                resource,
+                node,
+                nodes.isEmpty() ? Constraint.Discovery.NEVER : Constraint.Discovery.ALWAYS))
         .toList();
   }
 }
