@@ -123,7 +123,11 @@ public final class StorageAdapter {
           }
         });
     schedule("drbd-fencing", this::ensureFencing);
-    if (config.runDirectory().equals(HOST_RUN_DIRECTORY) && !host.isSimulated()) {
+    // A second daemon, as in a demo or a test, has neither of the usual paths.
+    boolean installed =
+        config.runDirectory().equals(HOST_RUN_DIRECTORY)
+            || config.file().startsWith(Path.of(NodeConfig.USUAL_FILE).getParent());
+    if (installed && !host.isSimulated()) {
       schedule("guest-devices", this::hide);
     }
   }
