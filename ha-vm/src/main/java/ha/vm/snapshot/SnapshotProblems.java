@@ -118,7 +118,9 @@ public interface SnapshotProblems {
                           : "is valid only on " + Phrases.all(holders)))
           .next("the VM and its disks are not affected")
           .fixes(
-              Fix.advice("for a VM on its own volume, check the free space with vgs on both nodes"),
+              Fix.advice(
+                  "a new replica gets no existing snapshot; in other cases, check the free space"
+                      + " with vgs on both servers"),
               Fix.hactl("vm", "snapshot", "remove", vm, snapshot)
                   .after("if you do not need it, run"))
           .subject(snapshot);
