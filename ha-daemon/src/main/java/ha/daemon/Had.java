@@ -6,6 +6,7 @@ import ha.daemon.runtime.Daemon;
 import ha.daemon.runtime.StartupException;
 import ha.daemon.runtime.config.SetLinks;
 import ha.daemon.runtime.host.NodeHost;
+import ha.daemon.runtime.host.ScratchHost;
 import ha.daemon.runtime.logging.LogBuffer;
 import ha.membership.links.KeyFile;
 import ha.membership.links.LinksException;
@@ -136,7 +137,11 @@ public final class Had {
       throws StartupException, InterruptedException {
     LogBuffer log = LogBuffer.replaceStandardOutput();
     try {
-      return Daemon.prepare(config, NodeHost.local(), witness).serve(log::drain);
+      NodeHost host =
+          Boolean.getBoolean(ScratchHost.PROPERTY)
+              ? new ScratchHost(config.runDirectory().resolve("host"))
+              : NodeHost.local();
+      return Daemon.prepare(config, host, witness).serve(log::drain);
     } catch (StartupException e) {
       log.drain();
       ExitReasonFile.write(config.socket(), String.valueOf(e.getMessage()));

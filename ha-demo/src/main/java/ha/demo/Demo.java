@@ -3,6 +3,7 @@ package ha.demo;
 import ha.api.ClusterStatus;
 import ha.cli.Context;
 import ha.cli.ExitCode;
+import ha.daemon.runtime.host.ScratchHost;
 import ha.demo.DemoTimeline.Event;
 import ha.model.NodeName;
 import ha.model.json.Json;
@@ -73,8 +74,14 @@ final class Demo {
   }
 
   private List<String> daemonCommand(Path config) {
+    String options = System.getenv().getOrDefault("HAD_OPTS", "");
     return List.of(
-        home.resolve("bin/had").toString(), "--foreground", "--config", config.toString());
+        "env",
+        "HAD_OPTS=" + options + " -D" + ScratchHost.PROPERTY + "=true",
+        home.resolve("bin/had").toString(),
+        "--foreground",
+        "--config",
+        config.toString());
   }
 
   private boolean tell(DemoCluster cluster, ServiceClient client, @Nullable Path report)

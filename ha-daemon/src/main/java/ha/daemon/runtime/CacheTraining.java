@@ -7,7 +7,7 @@ import ha.api.OrderRequest;
 import ha.api.ProgressPage;
 import ha.api.Queries;
 import ha.api.Reply;
-import ha.daemon.runtime.host.TrainingHost;
+import ha.daemon.runtime.host.ScratchHost;
 import ha.membership.links.KeyFile;
 import ha.membership.links.LinksException;
 import ha.model.ResourceId;
@@ -72,7 +72,7 @@ public final class CacheTraining {
       KeyFile.create(stage.resolve("key"));
       NodeConfig config =
           NodeConfigReader.read(Files.writeString(stage.resolve("had.yaml"), NODE), _ -> {});
-      Daemon daemon = Daemon.prepare(config, new TrainingHost(stage.resolve("host")), false);
+      Daemon daemon = Daemon.prepare(config, new ScratchHost(stage.resolve("host")), false);
       Thread.ofPlatform()
           .daemon()
           .start(() -> {

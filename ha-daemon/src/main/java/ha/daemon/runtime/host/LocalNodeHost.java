@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The server on which this process runs. */
-sealed class LocalNodeHost implements NodeHost permits TrainingHost {
+sealed class LocalNodeHost implements NodeHost permits ScratchHost {
   @Override
   public Path root() {
     return Path.of("/");

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The server on which a daemon manages VMs and volumes. {@code had} always uses {@link #local}. No
- * option or file selects another one; only {@code hactl demo vms} has its own main class.
+ * The server on which a daemon manages VMs and volumes. No option or file selects a simulated one;
+ * only {@code hactl demo vms} has its own main class.
  */
 public interface NodeHost {
   static NodeHost local() {

@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TrainingHostTest {
+class ScratchHostTest {
   @TempDir Path stage;
   @TempDir Path server;
 
   @Test
   void theNotesOfTheRealDaemonAreNeitherSeenNorChanged() throws Exception {
     Path note = Files.writeString(server.resolve("web-disk.hold"), "frozen");
-    StorageHost host = new TrainingHost(stage).tools();
+    StorageHost host = new ScratchHost(stage).tools();
 
     assertThat(host.list(server.toString())).isEmpty();
     assertThat(host.read(note.toString())).isEmpty();
@@ -27,6 +27,6 @@ class TrainingHostTest {
 
   @Test
   void theImageLibraryIsTemporary() {
-    assertThat(new TrainingHost(stage).images().directory()).startsWithRaw(stage);
+    assertThat(new ScratchHost(stage).images().directory()).startsWithRaw(stage);
   }
 }

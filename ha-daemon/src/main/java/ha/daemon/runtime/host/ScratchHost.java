@@ -13,14 +13,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The server as the daemon that fills the startup cache sees it. Its files are in a temporary
- * directory, because it runs beside the real daemon. It would otherwise take that daemon's frozen
- * guests and running imports for the leftovers of a crash.
+ * The server as a second daemon sees it, in the demo or while it fills the startup cache. Its files
+ * are in a temporary directory, because the real daemon may run beside it. It would otherwise take
+ * that daemon's frozen guests and running imports for the leftovers of a crash.
  */
-public final class TrainingHost extends LocalNodeHost {
+public final class ScratchHost extends LocalNodeHost {
+  /** The system property with which the demo marks its daemons. */
+  public static final String PROPERTY = "ha.scratch";
+
   private final Path directory;
 
-  public TrainingHost(Path directory) {
+  public ScratchHost(Path directory) {
     this.directory = directory;
   }
 
