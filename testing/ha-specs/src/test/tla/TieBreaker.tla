@@ -6,6 +6,7 @@
 (* beside a witness.                                                       *)
 (***************************************************************************)
 CONSTANTS Device, \* "witness" or "disk"
+          Bmc,    \* whether the servers can power each other off
           Broken  \* the rules to disable
 
 Servers == {"a", "b"}
@@ -27,10 +28,13 @@ Init == /\ joined = TRUE /\ wanted = "used" /\ known = [s \in Servers |-> "used"
         /\ current = Servers /\ backed = {} /\ sole = {} /\ lastMan = {}
         /\ vm = {"a"} /\ reset = FALSE
 
+CanSuspend == Bmc \/ Rule("SuspendWithoutBmc")
+
 Change ==
   /\ joined
   /\ \/ /\ \A s \in Servers : known[s] = wanted
         /\ wanted' \in {"used", "suspended"} /\ UNCHANGED known
+        /\ wanted' = "suspended" => CanSuspend
      \/ \E s \in Servers :
           /\ known[s] # wanted /\ UNCHANGED wanted
           /\ known' = [known EXCEPT ![s] =
@@ -40,7 +44,9 @@ Change ==
 Feeds(s) == \/ joined \/ s \in backed \cup lastMan
             \/ known[s] = "suspended" /\ Rule("ResetWhileSuspended")
             \/ known[s] = "pending" /\ ~Rule("FeedWhilePending")
-Relies(s) == known[s] = "used" \/ (known[s] = "pending" /\ ~Rule("RelyWhilePending"))
+Relies(s) == \/ known[s] = "used"
+             \/ known[s] = "pending" /\ ~Rule("RelyWhilePending")
+             \/ known[s] = "suspended" /\ ~Rule("RelyWhileSuspended")
 
 Ends(s) == current' = current \ {s} /\ vm' = vm \ {s} /\ backed' = backed \ {s}
 
@@ -66,7 +72,7 @@ AwaitReset(s) ==
   /\ UNCHANGED <<joined, wanted, known, current, backed, lastMan, vm, reset>>
 
 PowerOff(s) ==
-  /\ ~joined /\ s \in current \ lastMan
+  /\ Bmc /\ ~joined /\ s \in current \ lastMan
   /\ \/ known[s] = "suspended" /\ Rule("KeepWitnessVote")
      \/ Device = "disk" \/ ~Rule("PowerOffWithoutVote")
   /\ Ends(Peer(s)) /\ sole' = {s} /\ lastMan' = lastMan \cup {s}
@@ -82,9 +88,13 @@ Spec == Init /\ [][Next]_vars
 NeverTwice == vm # Servers
 Suspended == \A s \in Servers : known[s] = "suspended"
 
+\* The servers have finished their reaction to a tie-breaker that has failed.
+Reacted == Suspended \/ ~CanSuspend
+
 \* Liveness. Each step of Recover disables itself, so the VM runs unless the recovery gets stuck.
-KeepsRunning == Suspended => ~reset
+KeepsRunning == Reacted => ~reset
 Recovers == (vm = {} /\ ~ENABLED Recover) =>
-              /\ Suspended => current = {}
+              /\ Suspended /\ Bmc => current = {}
+              /\ Device = "disk" => \A s \in current : known[s] # "used"
               /\ Device = "witness" => \A s \in Servers : known[s] # "used"
 =============================================================================

@@ -299,20 +299,24 @@ class RequestCommandsTest extends CommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'[dog]', true", "'[bmc, dog]', false"})
-  void maintenanceWarnsOfWatchdogsThatItCannotSuspend(String devices, boolean warns) {
+  @CsvSource({
+    "'[dog]', 'fence: [dog]', true",
+    "'[dog]', 'kind: witness', false",
+    "'[bmc, dog]', 'kind: witness', false"
+  })
+  void maintenanceWarnsOfWatchdogsThatItCannotSuspend(String devices, String third, boolean warns) {
     String yaml =
         """
         cluster: {name: shop}
         nodes:
           alice: {links: [10.0.0.1], fence: %1$s}
           bob: {links: [10.0.0.2], fence: %1$s}
-          carol: {links: [10.0.0.3], kind: witness}
+          carol: {links: [10.0.0.3], %2$s}
         fence-devices:
           bmc: {agent: fence_apc_snmp, ip: 10.0.2.3, host-map: "alice:1;bob:2"}
           dog: {agent: watchdog}
         """
-            .formatted(devices);
+            .formatted(devices, third);
     daemon().on(Endpoints.CONFIG, _ -> new Revision(1, Samples.NOW, yaml, "root", ""));
 
     assertThat(run().hactl("maintenance", "on").out().contains("watchdogs stay armed"))

@@ -44,13 +44,15 @@ public final class PairTopology {
         : Fallback.NONE;
   }
 
-  /** Whether the cluster has a tie-breaker, and can also fail over without it. */
+  /**
+   * Whether the cluster has a tie-breaker, and can keep its VMs running without it. That needs no
+   * other fence device, because the takeover window ends without a fence.
+   */
   public static boolean canSuspendTieBreaker(Definitions definitions) {
     return isPair(definitions)
         && fallback(definitions) == Fallback.TIE_BREAKER
         && definitions.cluster().lastMan()
-        && !definitions.clusterOption(OptionNames.Cluster.FENCING).equals(Optional.of("false"))
-        && servers(definitions).stream().allMatch(node -> hasPowerLevel(definitions, node));
+        && !definitions.clusterOption(OptionNames.Cluster.FENCING).equals(Optional.of("false"));
   }
 
   /** Whether the node can be fenced without its own watchdog. */

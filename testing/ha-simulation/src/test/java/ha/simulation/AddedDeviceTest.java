@@ -25,7 +25,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Slow
 final class AddedDeviceTest {
   @ParameterizedTest
-  @EnumSource(names = {"WITNESS", "FENCE_DISK", "OUTLET"})
+  @EnumSource(
+      names = {
+        "WITNESS",
+        "FENCE_DISK",
+        "OUTLET",
+        "WITNESS_WITHOUT_BMCS",
+        "FENCE_DISK_WITHOUT_BMCS"
+      })
   void aDeadDeviceLeavesTheTakeoverWindow(AddedDevice added) {
     try (var pair = new ServerPair(added, 1)) {
       pair.setDeviceWorks(false);
@@ -39,7 +46,7 @@ final class AddedDeviceTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"WITNESS", "FENCE_DISK"})
+  @EnumSource(names = {"WITNESS", "FENCE_DISK", "WITNESS_WITHOUT_BMCS", "FENCE_DISK_WITHOUT_BMCS"})
   void aSuspendedTieBreakerFencesNobody(AddedDevice added) {
     try (var pair = new ServerPair(added, 1)) {
       pair.unplugLan(pair.active);
@@ -69,7 +76,7 @@ final class AddedDeviceTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"WITNESS", "FENCE_DISK"})
+  @EnumSource(names = {"WITNESS", "FENCE_DISK", "FENCE_DISK_WITHOUT_BMCS"})
   void maintenanceModeResetsNothingAndTheTieBreakerReturnsAfterIt(AddedDevice added) {
     try (var pair = new ServerPair(added, 1)) {
       pair.order(pair.active, maintenance(true));
