@@ -78,7 +78,9 @@ class VmSetupTest extends CommandTest {
 
     init().armWatchdogs();
 
-    assertThat(output()).contains("survives only one failure at a time").doesNotContain("softdog");
+    assertThat(output())
+        .contains("a failover needs the NAS or the witness")
+        .doesNotContain("softdog");
   }
 
   @Test
@@ -158,6 +160,25 @@ class VmSetupTest extends CommandTest {
 
     assertThat(stored.yaml()).contains("agent: disk");
     assertThat(OptionalFiles.entries(nas.mount().ensure(nas.share(), false), "*")).hasSize(1);
+  }
+
+  @Test
+  void aReplacementOfTheNasKeepsTheSoftdogsThatWereAccepted() throws Exception {
+    StoredConfiguration stored = new StoredConfiguration();
+    stored.store(
+        stored.yaml().replaceAll("  carol.*\n", "")
+            + "backup: {repository: \"nfs:127.0.0.9:/cluster\"}\n");
+    NasTieBreaker old = nas();
+    NasTieBreaker next = new NasTieBreaker(new NfsShare("127.0.0.8", "/new"), old.mount());
+    checkupsReport(SoftdogFence.finding("alice"));
+    init("--allow-softdog").useNas(old);
+
+    init().useNas(next);
+
+    assertThat(stored.yaml()).contains("127.0.0.8:/new");
+    assertThat(OptionalFiles.entries(old.mount().ensure(next.share(), false), "*")).hasSize(1);
+    assertThat(output().replaceAll("\\s+", " "))
+        .contains("hactl vm backup setup nfs:127.0.0.8:/new");
   }
 
   /** A directory takes the place of the share. */

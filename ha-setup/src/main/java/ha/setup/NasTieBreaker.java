@@ -1,9 +1,12 @@
 package ha.setup;
 
 import ha.agents.filesystem.NfsMount;
+import ha.fencing.disk.DiskDeviceFactory;
 import ha.fencing.disk.FenceDisk;
 import ha.model.NfsShare;
+import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.PairTopology;
 import ha.setup.ClusterYaml.YamlChange;
 import ha.setup.preflight.PreflightIssue;
@@ -20,7 +23,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Creates a fence disk on an NFS share, and makes it the last fencing level. It can be repeated.
+ * Creates a fence disk on an NFS share, and makes it the last fencing level. It replaces the disk
+ * on another share, and a lost or damaged one on this share. It can be repeated.
  */
 public record NasTieBreaker(NfsShare share, NfsMount mount) {
   private static final Duration LOSS_TIMEOUT = Duration.ofSeconds(5);
@@ -43,16 +47,27 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
         : "'" + answer + "' is not an NFS share; expected " + NfsShare.EXPECTED;
   }
 
-  /** Returns the name of the new file; empty if the cluster already uses this share. */
-  public Optional<String> addTo(ClusterYaml cluster, Instant now) throws SetupFailure {
+  /**
+   * A fence disk that the configuration now names.
+   *
+   * @param replaced the share of the previous one
+   */
+  public record NewFenceDisk(String name, Optional<NfsShare> replaced) {}
+
+  /** Empty if the cluster already has a usable fence disk on this share. */
+  public Optional<NewFenceDisk> addTo(ClusterYaml cluster, Instant now) throws SetupFailure {
     String name = newName();
     String before = cluster.read();
     String after = addedTo(before, now, name);
     if (after.equals(before)) {
       return Optional.empty();
     }
-    cluster.write(new YamlChange(before, after), "fence through the NAS");
-    return Optional.of(name);
+    Optional<NfsShare> replaced =
+        deviceOnNas(NodeAdmission.read(before)).flatMap(FenceDeviceDefinition::nfsShare);
+    cluster.write(
+        new YamlChange(before, after),
+        replaced.isPresent() ? "replace the NAS" : "fence through the NAS");
+    return Optional.of(new NewFenceDisk(name, replaced));
   }
 
   /**
@@ -90,13 +105,19 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
 
   private String addedTo(String before, Instant now, String name) throws SetupFailure {
     Definitions definitions = NodeAdmission.read(before);
-    if (definitions.fenceDevices().values().stream()
-        .anyMatch(device -> device.nfsShare().equals(Optional.of(share)))) {
-      return before;
-    }
-    requireSuitable(definitions);
-    String after = WatchdogLevel.addTo(before, share, name);
     try {
+      for (FenceDeviceDefinition device : definitions.fenceDevices().values()) {
+        if (device.nfsShare().equals(Optional.of(share)) && isUsable(device, definitions)) {
+          return before;
+        }
+      }
+      Optional<FenceDeviceDefinition> old = deviceOnNas(definitions);
+      requireSuitable(definitions, old.isPresent());
+      // A new name also on the same share, so that no server keeps the old file open.
+      String after =
+          old.isPresent()
+              ? WatchdogLevel.withFile(before, old.get().id(), share, name)
+              : WatchdogLevel.addTo(before, share, name);
       Path file =
           Files.createFile(
               mount.ensure(share, false).resolve(name),
@@ -107,6 +128,7 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
           List.copyOf(definitions.nodes().keySet()),
           LOSS_TIMEOUT,
           now);
+      return after;
     } catch (IOException e) {
       throw new SetupFailure(
           SetupCode.NAS_UNUSABLE,
@@ -121,11 +143,39 @@ public record NasTieBreaker(NfsShare share, NfsMount mount) {
       throw new SetupFailure(
           SetupCode.NAS_UNUSABLE, "the setup was interrupted", "repeat the command");
     }
-    return after;
   }
 
-  private void requireSuitable(Definitions definitions) throws SetupFailure {
-    if (PairTopology.fallback(definitions) == PairTopology.Fallback.TIE_BREAKER) {
+  /** Empty unless exactly one fence disk is on a NAS. */
+  private static Optional<FenceDeviceDefinition> deviceOnNas(Definitions definitions) {
+    List<FenceDeviceDefinition> all =
+        definitions.fenceDevices().values().stream()
+            .filter(device -> device.nfsShare().isPresent())
+            .toList();
+    return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
+  }
+
+  /**
+   * Whether the device's file has a slot for each server.
+   *
+   * @throws IOException if the share cannot be mounted
+   */
+  private boolean isUsable(FenceDeviceDefinition device, Definitions definitions)
+      throws IOException, InterruptedException {
+    Path directory = mount.ensure(share, DiskDeviceFactory.allowsNfs4(device));
+    Path name =
+        Path.of(share.mountPoint()).relativize(DiskDeviceFactory.path(device).orElseThrow());
+    try (FenceDisk disk = FenceDisk.open(directory.resolve(name))) {
+      for (NodeName server : definitions.servers()) {
+        disk.message(server);
+      }
+      return true;
+    } catch (IOException e) {
+      return false; // If the share itself is at fault, the creation of a new file reports that.
+    }
+  }
+
+  private void requireSuitable(Definitions definitions, boolean replaces) throws SetupFailure {
+    if (!replaces && PairTopology.fallback(definitions) == PairTopology.Fallback.TIE_BREAKER) {
       throw new SetupFailure(
           SetupCode.ANSWER_INVALID,
           "the cluster already has a witness, a watchdog level or a fence disk",

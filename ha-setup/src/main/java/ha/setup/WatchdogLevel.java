@@ -11,6 +11,7 @@ import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.NodeDefinition;
 import ha.model.yaml.syntax.YamlEdit;
+import ha.setup.preflight.SetupCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,25 @@ public final class WatchdogLevel {
         DeviceTrait.MESSAGE_DISK,
         "agent: disk, nfs: \"%s\", device: %s, %s: false"
             .formatted(share, file, NfsShare.VERSION_4_PARAMETER));
+  }
+
+  /** Points a fence disk to another file, and keeps its levels and its timeout. */
+  static String withFile(String text, DeviceId device, NfsShare share, String file)
+      throws SetupFailure {
+    String name = device.value();
+    try {
+      return YamlEdit.of(text)
+          .orElseThrow()
+          .put(List.of("fence-devices", name, "nfs"), share.toString())
+          .put(List.of("fence-devices", name, "device"), file)
+          .put(List.of("fence-devices", name, NfsShare.VERSION_4_PARAMETER), "false")
+          .text();
+    } catch (YamlEdit.UnsafeEdit e) {
+      throw new SetupFailure(
+          SetupCode.SETUP_CONFIG_INVALID,
+          "cannot change the fence device " + name + " without changing other settings",
+          "write that device without YAML anchors: hactl config edit; then repeat the command");
+    }
   }
 
   /**

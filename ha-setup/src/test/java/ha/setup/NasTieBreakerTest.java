@@ -41,6 +41,7 @@ fence-devices:
 
   @TempDir Path root;
   private String yaml = PAIR;
+  private int writes;
 
   @Test
   void setsUpAShareOnce() throws Exception {
@@ -52,8 +53,61 @@ fence-devices:
     Definitions definitions = NodeAdmission.read(yaml);
     assertThat(AutomaticWatchdogs.timeout(definitions, new NodeName("bob"))).isPresent();
     assertThat(DiskDeviceFactory.allowsNfs4(device())).isFalse();
-    Path file = DiskDeviceFactory.path(device()).orElseThrow();
-    assertThat(FenceDisk.isPrepared(root.resolve(file.toString().substring(1)))).isTrue();
+    assertThat(FenceDisk.isPrepared(file())).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anotherShareReplacesTheDeviceInOneChange(boolean hasPowerLevel) throws Exception {
+    NasTieBreaker old = serving("vers=3");
+    old.addTo(this, Instant.EPOCH);
+    yaml = hasPowerLevel ? yaml : yaml.replace("[pdu], ", "").replaceAll("  pdu: .*\n", "");
+    var levels = NodeAdmission.read(yaml).fencingTopology();
+    NfsShare next = new NfsShare("127.0.0.8", "/new share");
+    writes = 0;
+
+    var created = new NasTieBreaker(next, old.mount()).addTo(this, Instant.EPOCH);
+
+    assertThat(created.orElseThrow().replaced()).contains(SHARE);
+    assertThat(writes).isEqualTo(1);
+    assertThat(device().nfsShare()).contains(next);
+    assertThat(NodeAdmission.read(yaml).fencingTopology()).isEqualTo(levels);
+    assertThat(FenceDisk.isPrepared(file())).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"missing", "empty", "of other servers"})
+  void anUnusableFileAtTheOldAddressIsReplaced(String fault) throws Exception {
+    NasTieBreaker nas = serving("vers=3");
+    nas.addTo(this, Instant.EPOCH);
+    Path old = file();
+    switch (fault) {
+      case "missing" -> Files.delete(old);
+      case "empty" -> Files.write(old, new byte[0]);
+      default ->
+          FenceDisk.create(
+              old, "test", List.of(new NodeName("alice")), Duration.ofSeconds(5), Instant.EPOCH);
+    }
+
+    nas.addTo(this, Instant.EPOCH);
+
+    assertThat(file()).isNotEqualTo(old);
+    assertThat(nas.addTo(this, Instant.EPOCH)).isEmpty();
+  }
+
+  @Test
+  void aNewShareThatCannotBeMountedChangesNothing() throws Exception {
+    serving("127.0.0.9").addTo(this, Instant.EPOCH);
+    String before = yaml;
+    var failing = new NfsMount(root, (_, _) -> new CommandOutcome.Exited(32, "", Duration.ZERO));
+    var next = new NasTieBreaker(new NfsShare("127.0.0.8", "/new"), failing);
+
+    assertThatThrownBy(() -> next.addTo(this, Instant.EPOCH)).hasMessageContaining("cannot mount");
+    assertThat(yaml).isEqualTo(before);
+  }
+
+  private Path file() throws SetupFailure {
+    return root.resolve(DiskDeviceFactory.path(device()).orElseThrow().toString().substring(1));
   }
 
   @Test
@@ -114,6 +168,7 @@ fence-devices:
   public void write(YamlChange change, String why) {
     assertThat(change.before()).isEqualTo(yaml);
     yaml = change.after();
+    writes++;
   }
 
   @Override

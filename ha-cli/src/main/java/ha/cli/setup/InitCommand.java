@@ -77,7 +77,7 @@ public final class InitCommand implements Callable<Integer> {
       paramLabel = "HOST:/PATH",
       description =
           "Use an NFS share as the tie-breaker instead of a witness, and set up watchdog fencing."
-              + " In a new cluster, the second server joins first.")
+              + " Replaces an earlier NAS. In a new cluster, the second server joins first.")
   private @Nullable String nas;
 
   /** True if this run has created the cluster. */

@@ -7,12 +7,14 @@ import ha.api.NodeStatus;
 import ha.api.Queries;
 import ha.cli.Context;
 import ha.cli.Session;
+import ha.model.NfsShare;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.PairTopology;
+import ha.model.message.Fix;
 import ha.model.snapshot.Standing;
 import ha.setup.ClusterYaml;
 import ha.setup.Dialogue;
@@ -83,17 +85,22 @@ record TieBreakerSetup(
           "fix the cause that 'journalctl -u had -g watchdog' shows there; then run: hactl init"
               + " --witness");
     }
-    reportReady(before, () -> {});
+    checkSoftdogs(before, () -> {});
+    reportReady();
   }
 
-  /** Adds the fence disk, and waits until each server can fence the other one through it. */
+  /**
+   * Adds or replaces the fence disk, and waits until each server can fence the other one through
+   * it.
+   */
   void useNas(NasTieBreaker nas) throws SetupFailure {
     warnAboutLinks();
     String before = cluster.read();
-    Optional<String> file = nas.addTo(cluster, context.now());
+    Optional<NasTieBreaker.NewFenceDisk> file = nas.addTo(cluster, context.now());
     if (!await(
         "the servers have mounted the share and armed their watchdogs",
-        status -> unarmed(status, DeviceTrait.MESSAGE_DISK).isEmpty())) {
+        status ->
+            unarmed(status, DeviceTrait.MESSAGE_DISK).isEmpty() && !awaitsResumption(status))) {
       throw new SetupFailure(
           SetupCode.NAS_UNUSABLE,
           "a server cannot use "
@@ -102,7 +109,37 @@ record TieBreakerSetup(
           "on both servers, fix the cause that journalctl -u had -g 'fence disk|watchdog' shows;"
               + " then repeat the command");
     }
-    reportReady(before, () -> file.flatMap(nas::delete).ifPresent(dialogue::concern));
+    Optional<NfsShare> replaced = file.flatMap(NasTieBreaker.NewFenceDisk::replaced);
+    if (replaced.isPresent()) {
+      softdogs().forEach(dialogue::concern); // The watchdogs were accepted with the old NAS.
+      adviseOnBackups(replaced.get(), nas.share());
+    } else {
+      checkSoftdogs(
+          before,
+          () -> file.flatMap(added -> nas.delete(added.name())).ifPresent(dialogue::concern));
+    }
+    reportReady();
+  }
+
+  /** A suspension cannot end in maintenance mode, or without the other server. */
+  private static boolean awaitsResumption(ClusterStatus status) {
+    return status.quorum().suspendsTieBreaker() && !status.maintenance() && areAllOnline(status);
+  }
+
+  private static boolean areAllOnline(ClusterStatus status) {
+    return status.nodes().stream().allMatch(node -> node.standing() == Standing.MEMBER);
+  }
+
+  private void adviseOnBackups(NfsShare old, NfsShare next) {
+    if (new Session(context)
+        .definitions()
+        .backup()
+        .filter(backup -> backup.repository().share().equals(Optional.of(old)))
+        .isPresent()) {
+      dialogue.say(
+          "The backups were on the old NAS too. To continue them on the new one, run: "
+              + Fix.hactl("vm", "backup", "setup", "nfs:" + next).text());
+    }
   }
 
   void warnAboutLinks() {
@@ -136,7 +173,7 @@ record TieBreakerSetup(
         .map(_ -> SoftdogFence.finding(node.value()));
   }
 
-  private void reportReady(String before, Runnable afterRollback) throws SetupFailure {
+  private void checkSoftdogs(String before, Runnable afterRollback) throws SetupFailure {
     // A daemon falls back to softdog if the hardware watchdog turns out to be unusable.
     List<PreflightIssue> softdogs = softdogs();
     if (!softdogs.isEmpty() && !allowsSoftdog) {
@@ -147,15 +184,16 @@ record TieBreakerSetup(
       throw new SetupFailure(SoftdogFence.refusal(softdogs.getFirst()));
     }
     softdogs.forEach(dialogue::concern);
+  }
+
+  private void reportReady() {
     if (!serversWithoutPowerLevel().isEmpty()) {
       dialogue.say(
-          "Without a BMC or a switched outlet, this cluster survives only one failure at a time."
-              + " While the NAS or the witness is unreachable, a failed server or the loss of all"
-              + " links stops all VMs, until that fault is repaired or you run: hactl quorum"
-              + " force");
+          "Without a BMC or a switched outlet, a failover needs the NAS or the witness. While that"
+              + " is unreachable, the VMs of a failed server wait for your confirmation, and those"
+              + " of the other server continue.");
     }
-    if (new Session(context)
-        .status().nodes().stream().allMatch(n -> n.standing() == Standing.MEMBER)) {
+    if (areAllOnline(new Session(context).status())) {
       dialogue.well(
           "Watchdog fencing is ready: a server that loses power fails over automatically");
     } else {
