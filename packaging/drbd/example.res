@@ -17,6 +17,9 @@ resource r0 {
     ping-int 3;
     ping-timeout 10;
     timeout 30;
+
+    # With one Primary, continue without a peer whose disk hangs after 3 timeouts instead of 7.
+    # ko-count 3;
   }
 
   disk {

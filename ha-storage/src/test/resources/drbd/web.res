@@ -10,6 +10,7 @@ resource web {
     ping-timeout 10;
     timeout 30;
     verify-alg crc32c;
+    ko-count 3;
     max-buffers 80000;
   }
   disk {
@@ -25,7 +26,7 @@ resource web {
   options {
     on-no-data-accessible suspend-io;
   }
-  # The cluster updates the lines above unless you edit them. Checksum: 6a8a22d3
+  # The cluster updates the lines above unless you edit them. Checksum: 11f013bb
   handlers {
     fence-peer "/sbin/had-fence-peer";
   }

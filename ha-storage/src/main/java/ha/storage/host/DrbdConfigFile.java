@@ -17,7 +17,7 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
   public static final String HANDLER = "had-fence-peer";
 
   /** DRBD requests at most half of these 4 KiB buffers per 100 ms, which allows 1.5 GiB/s. */
-  static final Map<String, String> NET_OPTIONS = Map.of("max-buffers", "80000");
+  private static final String MAX_BUFFERS = "80000";
 
   /** Gives the agent time to attach the last good disk again after an error. */
   static final Map<String, String> RESOURCE_OPTIONS = Map.of("on-no-data-accessible", "suspend-io");
@@ -48,6 +48,17 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
 
   public DrbdConfigFile(ManagedVolume volume, boolean drbd9) {
     this(volume, drbd9, ResyncRates.DEFAULT);
+  }
+
+  /**
+   * DRBD disconnects if its peer has not completed a write {@code ko-count} times {@code timeout}
+   * after it was sent: 9 s, which is more than the 7 s of a server disk's error recovery. A cluster
+   * file system keeps the default of 21 s, because a disconnection there gets a server fenced.
+   */
+  static Map<String, String> netOptions(ManagedVolume volume) {
+    return volume.hasClusterFileSystem()
+        ? Map.of("max-buffers", MAX_BUFFERS)
+        : Map.of("max-buffers", MAX_BUFFERS, "ko-count", "3");
   }
 
   /**
@@ -197,7 +208,7 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
     return text(
             fencingPolicy,
             twoPrimaries,
-            lines(NET_OPTIONS),
+            lines(netOptions(volume)),
             lines(activityLog(volume)) + lines(diskOptions(rates)))
         + section("options", lines(resourceOptions) + (drbd9 ? NO_AUTO_PROMOTE : ""));
   }

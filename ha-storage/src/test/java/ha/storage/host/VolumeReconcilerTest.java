@@ -32,6 +32,39 @@ final class VolumeReconcilerTest extends ReconcilerFixture {
   }
 
   @Test
+  void shortensTheWaitForThePeerOfARunningVolume() {
+    host.answer("events2", 0, "exists resource name:web role:Primary suspended:no\n");
+    host.answer(
+        "show",
+        0,
+        """
+        resource web {
+            _remote_host {
+                address\t\t\tipv4 10.0.0.2:7900;
+            }
+            net {
+                max-buffers     \t80000;
+                ko-count        \t7; # default
+                allow-two-primaries\tno; # default
+            }
+            _this_host {
+                address\t\t\tipv4 10.0.0.1:7900;
+            }
+        }
+        """);
+    List.of("net-options", "resource-options", "disk-options")
+        .forEach(verb -> host.answer(verb, 0, ""));
+
+    tick();
+
+    assertThat(host.commands())
+        .filteredOn(call -> call.verb().equals("net-options"))
+        .singleElement()
+        .asString()
+        .contains("--ko-count=3");
+  }
+
+  @Test
   void leavesTheFileToAJobButTunesItsResync() {
     tick(job(JobAction.ATTACH));
     assertThat(commands()).isEmpty();
