@@ -27,13 +27,17 @@ class FailureTableTest(unittest.TestCase):
 
     def test_rows_are_selected_by_whole_components(self) -> None:
         self.assertEqual(["pair/daemon/idle", "pair/daemon/active"], [str(row) for row in select("pair/daemon")])
-        self.assertEqual(["pair", "nas", "witness", "pacemaker"], [row.setup for row in select("*/mains/idle")])
+        setups = ["pair", "nas", "witness", "no-bmc", "files", "pacemaker"]
+        self.assertEqual(setups, [row.setup for row in select("*/mains/idle")])
         self.assertEqual([], select("pair/disk") + select("pair/lan/idle/more") + select(""))
 
     def test_only_the_documented_cases_may_wait(self) -> None:
         self.assertFalse(check("pair/mains/active", Outcome.WAIT))
         self.assertFalse(check("witness/disk-hang/active", Outcome.RESTART, problems=["writes-frozen"]))
         self.assertTrue(check("witness/disk-hang/active", Outcome.RESTART))
+        self.assertFalse(check("files/second-failure/idle", Outcome.WAIT))
+        for name in ("no-bmc/second-failure/idle", "no-bmc/nas-replaced/active", "files/disk-hang/idle"):
+            self.assertTrue(check(name, Outcome.WAIT), name)
         for name in ("pair/mains/idle", "witness/mains/active", "witness/disk-hang/active"):
             self.assertTrue(check(name, Outcome.WAIT), name)
 

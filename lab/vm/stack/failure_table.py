@@ -35,11 +35,21 @@ class Row(NamedTuple):
     def required(self, on_failed_node: bool) -> Outcome:
         if self.part in SURVIVOR_IS_RESET:
             return Outcome.RESTART
+        if (self.setup, self.part) == ("files", "second-failure"):
+            return Outcome.WAIT  # A dual-primary volume has no takeover window.
         if not on_failed_node:
             return Outcome.CONTINUE
         if (self.setup, self.part) == ("pair", "mains") or self.part in DOUBLE_FAILURES:
             return Outcome.WAIT
-        return Outcome.RESTART if self.part in ("server", "mains", "disk-hang") else Outcome.CONTINUE
+        restarts = self.part in ("server", "mains", "nas-replaced", "disk-hang") or self.fences_either_server()
+        return Outcome.RESTART if restarts else Outcome.CONTINUE
+
+    def fences_either_server(self) -> bool:
+        """The server that the cluster chooses counts as the failed one."""
+        return (self.setup, self.part) == ("files", "direct")
+
+    def is_predicted(self) -> bool:
+        return self.part not in UNPREDICTED and not self.fences_either_server()
 
 
 def rows_of(setup: str, *parts: str) -> list[Row]:
@@ -50,16 +60,19 @@ def rows_of(setup: str, *parts: str) -> list[Row]:
 PARTS = ("daemon", "lan", "mains", "server", "direct", "bmc", "disk-hang", "disk-errors")
 # A server loses its mains after the tie-breaker has failed, or while it reboots.
 DOUBLE_FAILURES = ("second-failure", "nas-full", *SURVIVOR_IS_RESET)
-UNPREDICTED = (*DOUBLE_FAILURES, "nas-reboot", "nas-hang")
-# Each setup is made from the previous one.
+UNPREDICTED = (*DOUBLE_FAILURES, "nas-reboot", "nas-hang", "nas-replaced", "disk-busy")
 ROWS = [
+    Row("pair", "disk-busy", "idle"),
     *rows_of("pair", *PARTS),
     *rows_of("nas", "nas-reboot", "nas-hang", "mains", "second-failure", "nas-full", "forced-quorum"),
     *rows_of("witness", "witness", *PARTS, "second-failure", "power-dip"),
+    Row("no-bmc", "disk-busy", "idle"),
+    *rows_of("no-bmc", "nas-hang", "disk-hang", "mains", "nas-replaced", "second-failure", "nas-full"),
+    *rows_of("files", "server", "mains", "direct", "disk-hang", "second-failure"),
     *rows_of("pacemaker", "daemon", "lan", "corosync", "mains"),
 ]
 # The cluster treats these faults differently on a server without VMs.
-IDLE_ROWS = (Row("pair", "daemon", "idle"), Row("pair", "disk-hang", "idle"))
+IDLE_ROWS = (Row("pair", "daemon", "idle"), Row("pair", "disk-hang", "idle"), Row("pair", "disk-busy", "idle"))
 DEFAULT_ROWS = [row for row in ROWS if row in IDLE_ROWS or (row.role != "idle" and row.setup != "pacemaker")]
 
 
@@ -120,7 +133,7 @@ def guest_violations(row: Row, guest: Guest, timeouts: str) -> list[str]:
     found = []
     if fault.outcome != required:
         found.append(f"the outcome is {fault.outcome} instead of {required}")
-    if row.part not in UNPREDICTED and guest.predicted != fault.outcome:
+    if row.is_predicted() and guest.predicted != fault.outcome:
         found.append(f"doctor predicted {guest.predicted}")
     if fault.outcome == Outcome.CONTINUE and timeouts == DEFAULT_TIMEOUTS and fault.write_gap > MAX_FREEZE:
         found.append(f"the writes paused for more than {MAX_FREEZE} s")
@@ -138,7 +151,8 @@ def violations(row: Row, result: Result) -> list[str]:
         found.append(f"the cluster did not report {FROZEN}")
     # Only a node with VMs gets a grace period.
     is_fenced = (row.part, row.role) in (("daemon", "idle"), ("disk-hang", "active"))
-    fails = is_fenced or row.part in ("server", "mains", "disk-errors", *DOUBLE_FAILURES)
+    is_fenced |= row.setup == "files" and row.part in ("direct", "disk-hang")
+    fails = is_fenced or row.part in ("server", "mains", "nas-replaced", "disk-errors", *DOUBLE_FAILURES)
     if row.part not in SURVIVOR_IS_RESET:
         found += [f"{node} was rebooted" for node in result.rebooted if not fails or node != result.failed_node]
     return found

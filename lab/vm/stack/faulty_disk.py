@@ -1,4 +1,4 @@
-"""A disk that can fail or hang, and that has a volatile write cache: faulty_disk.py NAME.raw
+"""A disk that can fail, hang or be slow, and that has a volatile write cache: faulty_disk.py NAME.raw
 
 The process serves the file to one NBD client on the socket NAME.nbd. The file NAME.state selects the fault. Writes stay
 in the memory of the process until the client flushes them, so killing the process loses them.
@@ -15,6 +15,7 @@ from pathlib import Path
 
 CACHE_BYTES = 32 << 20
 CACHE_WRITES = 1000
+SEEK_SECONDS = 0.01
 
 # The NBD protocol, with the "oldstyle" handshake.
 GREETING = struct.Struct("!8sQQI124x")
@@ -29,6 +30,7 @@ class DiskState(enum.StrEnum):
     WORKING = enum.auto()
     FAILING = enum.auto()
     HANGING = enum.auto()
+    ROTATING = enum.auto()
 
 
 def get_state(file: Path) -> DiskState:
@@ -77,6 +79,8 @@ class FaultyDisk:
             payload = requests.read(length) if command == WRITE else b""
             while (state := get_state(self._file)) == DiskState.HANGING:
                 time.sleep(0.1)
+            if state == DiskState.ROTATING:
+                time.sleep(SEEK_SECONDS)
             error, data = 0, b""
             if state == DiskState.FAILING:
                 error = errno.EIO

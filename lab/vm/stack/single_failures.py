@@ -8,7 +8,18 @@ import time
 from datetime import UTC, datetime
 from typing import Any, Protocol
 
-from stack import failure_setups, journal, lan_client, layout, pacemaker, records, stock, stock_faults, wire_bridges
+from stack import (
+    disk_files,
+    failure_setups,
+    journal,
+    lan_client,
+    layout,
+    pacemaker,
+    records,
+    stock,
+    stock_faults,
+    wire_bridges,
+)
 from stack.busy_faults import backing_device
 from stack.failure_table import (
     DEFAULT_ROWS,
@@ -16,7 +27,6 @@ from stack.failure_table import (
     FROZEN,
     ROWS,
     SURVIVOR_IS_RESET,
-    UNPREDICTED,
     Guest,
     Outcome,
     Phase,
@@ -44,6 +54,9 @@ DEFAULT_MIN_OBSERVATION = 25
 MAX_OBSERVATION = 120
 MAX_SLOW_RECOVERY = 360  # includes hanging-disk-timeout, or the boot of two hosts
 MAX_PACEMAKER_MOVE = 300  # Its shell agents need minutes on a busy machine, which must not count as waiting.
+
+# For each VM. Together, they queue 5 s of work on a rotating disk, for 30 s.
+BUSY_WRITES = "-w -t none -i native -d 256 -c 1500 -s 4096 -S 32768 -o 72M"
 
 NAS_UNWRITABLE = "fence-disk-unwritable"
 NAS_PROBLEMS = ("fence-disk-unreadable", NAS_UNWRITABLE)
@@ -104,7 +117,7 @@ class Trial:
     def predict(self, victim: StockMachine, survivor: StockMachine) -> None:
         status = self.lab.status()
         self.result.leader, self.result.detection = status["leader"], status["detection"]["inForce"]
-        if self.row.part in UNPREDICTED:
+        if not self.row.is_predicted():
             return
         # After the previous row has restarted a daemon, the doctor predicts nothing until it has new evidence.
         deadline = time.monotonic() + MAX_OBSERVATION
@@ -138,6 +151,25 @@ class Trial:
         if lab.ask(survivor, f"fence test {victim.name}")[0] == 0:
             raise LabError("hactl fence test approved a NAS that refuses writes")
         victim.lose_power()
+
+    def replace_nas_and_lose(self, victim: StockMachine) -> None:
+        failure_setups.erase_nas(self.lab)
+        self.lab.wait("the NAS is reported", lambda: set(NAS_PROBLEMS) & set(self.problems(victim)), 60, pause=2)
+        failure_setups.use_nas(self.lab)
+        victim.lose_power()
+
+    def overload_disk(self, victim: StockMachine) -> None:
+        """Deep queues of scattered writes, outside the guests' records, must not disconnect the replicas."""
+        writer = self.lab.nodes[layout.other(victim.name)]
+        disconnections = "dmesg | grep -c 'conn( Connected -> ' || true"
+        before = writer.must(disconnections)
+        victim.set_disk(DiskState.ROTATING)
+        image = "--image-opts driver=raw,file.driver=host_device,file.locking=off,file.filename"
+        jobs = "".join(f"qemu-img bench {BUSY_WRITES} {image}=$(drbdadm sh-dev {vm}-disk/0) & " for vm in self.vms)
+        script = f"{jobs} sleep 15; grep -o 'pe:[0-9]*' /proc/drbd; for job in $(jobs -p); do wait $job || exit; done"
+        self.run.say(writer.must(script, MAX_OBSERVATION))
+        if writer.must(disconnections) != before:
+            raise LabError("DRBD has disconnected a replica whose disk was only busy")
 
     def force_quorum_without(self, victim: StockMachine) -> None:
         """The switch shares the victim's power strip, so the survivor loses its peer and the NAS together."""
@@ -185,6 +217,10 @@ class Trial:
                 self.lab.witness.power("on")
             case "nas-full":
                 self.fill_nas_and_lose(victim)
+            case "nas-replaced":
+                self.replace_nas_and_lose(victim)
+            case "disk-busy":
+                self.overload_disk(victim)
             case "forced-quorum":
                 self.force_quorum_without(victim)
             case "bmc":
@@ -258,10 +294,12 @@ class Trial:
         return Phase(outcome, after.node != before.node, *self.gaps(vm, start), round(time.monotonic() - start, 1))
 
     def is_redundant(self) -> bool:
+        if self.row.setup == "files":
+            return self.is_ready() and bool(disk_files.is_redundant(self.run))
         return self.is_ready() and all(is_healthy(self.lab, vm) for vm in self.vms)
 
     def repair(self) -> None:
-        if self.row.setup in ("witness", "nas"):
+        if self.row.setup in ("witness", *failure_setups.WITH_NAS):
             wire_bridges.set_cable(layout.WITNESS, "office", plugged=True)
             self.lab.witness.power("on")
         if self.row.part == "nas-full":
@@ -269,9 +307,12 @@ class Trial:
         if (self.row.setup, self.row.part) == ("pacemaker", "daemon"):
             # The node has lost its promotion score in the CIB, which would distort the next row.
             self.lab.together(lambda node: node.run("attrd_updater --refresh"))
-        stock_faults.recover(self.run, is_ready=self.is_redundant)
+        has_files = self.row.setup == "files"
+        storage = stock_faults.DISK_FILES if has_files else stock_faults.OWN_VOLUME
+        stock_faults.recover(self.run, is_ready=self.is_redundant, storage=storage)
+        disks = {vm: disk_files.disks(self.run, vm)[0] if has_files else backing_device(vm) for vm in self.vms}
         for node in self.lab.each():
-            counts = records.check_disks(node, {vm: backing_device(vm) for vm in self.vms}, RECORDS_OFFSET)
+            counts = records.check_disks(node, disks, RECORDS_OFFSET)
         for guest in self.result.guests:
             guest.records_on_both_replicas = counts[guest.vm]
         self.await_guests()
@@ -309,7 +350,7 @@ class Trial:
         result.guests = [Guest(vm, record.node == victim.name) for vm, record in self.latest_records().items()]
         if self.uses_had:
             self.predict(victim, survivor)
-        boots = self.boot_ids()
+        boots, pids = self.boot_ids(), {node.name: node.pid() for node in lab.each()}
         self.await_guests()
 
         result.started = datetime.now(UTC).isoformat(timespec="seconds")
@@ -317,6 +358,10 @@ class Trial:
         before, start = self.latest_records(), time.monotonic()
         self.inject(victim)
         self.observe(victim, survivor)
+        if self.row.fences_either_server() and survivor.pid() != pids[survivor.name]:
+            victim, survivor = survivor, victim
+            result.failed_node = victim.name
+            result.guests = [Guest(vm, record.node == victim.name) for vm, record in before.items()]
         for guest in result.guests:
             guest.fault = self.phase(guest.vm, start, before[guest.vm])
         before, start = self.latest_records(), time.monotonic()
@@ -331,7 +376,7 @@ class Trial:
 
 
 def single_failures(run: TableRun) -> None:
-    """Fails each part in turn, with a VM on each server: in a pair, and with a tie-breaker. See --row."""
+    """Fails each part in turn, with a VM on each server: in several setups. See --row."""
     options = run.options
     timeouts = DEFAULT_TIMEOUTS if options.default_timeouts else f"{DETECTION}s"
     table = Table(layout.LAB / "single-failures.json")
