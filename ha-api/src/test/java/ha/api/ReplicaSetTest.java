@@ -127,6 +127,7 @@ final class ReplicaSetTest {
     assertThat(set("role=Primary" + CUT, "role=Secondary" + CUT).backupSources())
         .containsExactly(ALICE);
     assertThat(onlyBob(SECONDARY).backupSources()).isEmpty();
+    assertThat(set(PRIMARY, SECONDARY + " stalled=disk").backupSources()).containsExactly(ALICE);
   }
 
   @Test

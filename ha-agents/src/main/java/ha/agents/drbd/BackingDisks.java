@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +35,8 @@ final class BackingDisks {
 
   /** By resource and minor. */
   private final Map<String, SortedMap<Integer, WatchedDisk>> disks = new ConcurrentHashMap<>();
+
+  private final Set<String> hanging = ConcurrentHashMap.newKeySet();
 
   private static final class WatchedDisk {
     final StallDetector stalls = new StallDetector();
@@ -89,7 +92,28 @@ final class BackingDisks {
           report.plus(
               checkDisk(disk, new DiskCommands(call, state, volume, deadline), counters, repairs));
     }
+    noteStall(state.resource(), watched);
     return report;
+  }
+
+  /** Returns the stall of a resource. A local one outranks a wait for the peer. */
+  private Optional<StallDetector.Stall> noteStall(
+      String resource, SortedMap<Integer, WatchedDisk> watched) {
+    Optional<StallDetector.Stall> worst =
+        watched.values().stream()
+            .flatMap(disk -> disk.stalls.stall().stream())
+            .max(Comparator.comparing(StallDetector.Stall::isLocal));
+    if (worst.filter(StallDetector.Stall::isLocal).isPresent()) {
+      hanging.add(resource);
+    } else {
+      hanging.remove(resource);
+    }
+    return worst;
+  }
+
+  /** Whether any replica of this node hangs. An idle one on the same disk shows no stall. */
+  boolean isAnyHanging() {
+    return !hanging.isEmpty();
   }
 
   private DiskReport checkDisk(
@@ -129,7 +153,7 @@ final class BackingDisks {
   /**
    * The result of a monitor that could not query DRBD. DRBD 8.4 runs one command at a time, so a
    * command that waits for a hanging disk blocks the queries for all resources. {@code /proc/drbd}
-   * still shows the role then.
+   * still shows the role and the counters then.
    */
   AgentResult unanswered(AgentCall call, Drbd drbd, AgentResult failure) {
     SortedMap<Integer, WatchedDisk> watched = disks.get(drbd.name());
@@ -145,13 +169,10 @@ final class BackingDisks {
       return failure;
     }
     boolean primary = roles.contains("Primary");
-    // Only a sample that shows progress ends a stall.
-    String stall =
-        watched.values().stream()
-            .flatMap(disk -> disk.stalls.stall().stream())
-            .map(known -> known.word)
-            .findFirst()
-            .orElse("");
+    watched.forEach((minor, disk) ->
+        proc.io(minor)
+            .ifPresent(io -> disk.stalls.sample(io, proc.isSuspended(minor), call.clock().now())));
+    String stall = noteStall(drbd.name(), watched).map(known -> known.word).orElse("");
     ReplicaAttributes.onlyRoleKnown(call, drbd.name(), primary ? "Primary" : "Secondary", stall);
     String reason =
         "drbdsetup does not respond, so the replication state is unknown; a disk of this node may"
@@ -174,5 +195,6 @@ final class BackingDisks {
   /** Call this when the replica is stopped. */
   void forget(String resource) {
     disks.remove(resource);
+    hanging.remove(resource);
   }
 }

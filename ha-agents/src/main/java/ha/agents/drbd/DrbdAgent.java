@@ -112,6 +112,7 @@ public final class DrbdAgent implements ResourceAgent {
     return switch (drbd.look()) {
       case Found.Unclear unclear -> disks.unanswered(call, drbd, unclear.result());
       case Found.Absent absent -> {
+        disks.forget(drbd.name());
         ReplicaAttributes.gone(call);
         yield AgentResult.NOT_RUNNING;
       }
@@ -129,7 +130,8 @@ public final class DrbdAgent implements ResourceAgent {
     BackingDisks.DiskReport disk = disks.check(call, drbd, state, mayRepair);
     String resync = resyncs.words(drbd, state, call.clock().now());
     DrbdPeers peers = DrbdPeers.forPromotion(settings.cluster(), facts, call, drbd, state);
-    new ReplicaAttributes(call, drbd).publish(state, peers, resync + disk.words());
+    new ReplicaAttributes(call, drbd)
+        .publish(state, peers, resync + disk.words(), disks.isAnyHanging());
     new TwoPrimaries(call, drbd).disallowIfUnused(state);
     writingAlone.see(call, drbd, facts, state);
     marks.update(state, peers);
@@ -217,7 +219,8 @@ public final class DrbdAgent implements ResourceAgent {
               && expected(call, drbd, state)
               && call.clock().now().before(end);
       if (!wait || !call.pause(POLL)) {
-        new ReplicaAttributes(call, drbd).publish(state, peers(call, drbd, state), "");
+        new ReplicaAttributes(call, drbd)
+            .publish(state, peers(call, drbd, state), "", disks.isAnyHanging());
         return state.isInSync() ? AgentResult.OK : new Ok(true, state.ailments());
       }
     }

@@ -10,9 +10,11 @@ record ReplicaAttributes(AgentCall call, Drbd drbd) {
   private static final String STATE = "drbd-";
 
   /** {@code resync} is from {@link ResyncProgress#words}. */
-  void publish(DrbdState state, DrbdPeers peers, String resync) throws InterruptedException {
+  void publish(DrbdState state, DrbdPeers peers, String resync, boolean anyDiskHangs)
+      throws InterruptedException {
     if (state.isPrimary() || state.isConnected() || peers.areKnown()) {
-      call.attributes().promotionScore(call.resource(), ReplicaScore.of(state, peers));
+      call.attributes()
+          .promotionScore(call.resource(), ReplicaScore.of(state, peers, anyDiskHangs));
     }
     publishState(state, resync);
   }

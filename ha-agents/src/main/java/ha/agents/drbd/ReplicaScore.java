@@ -17,7 +17,16 @@ final class ReplicaScore {
   /** The score of a Primary whose disk is not up to date. It only keeps the replica promoted. */
   static final Score WORN = new Score(5);
 
+  /** The score of a Secondary on a node with a hanging disk, which is the last choice. */
+  private static final Score BESIDE_HANGING_DISK = new Score(10);
+
   private ReplicaScore() {}
+
+  /** A Primary keeps its score, because its VM may be unable to stop or migrate. */
+  static Optional<Score> of(DrbdState state, DrbdPeers peers, boolean anyDiskHangs) {
+    return of(state, peers)
+        .map(score -> anyDiskHangs && !state.isPrimary() ? BESIDE_HANGING_DISK : score);
+  }
 
   static Optional<Score> of(DrbdState state, DrbdPeers peers) {
     if (state.isPrimary()) {

@@ -2,6 +2,7 @@ package ha.agents.drbd;
 
 import ha.host.drbd.DrbdStatistics;
 import ha.model.MonoTime;
+import ha.model.ledger.StalledDisks;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -10,17 +11,22 @@ final class StallDetector {
   private static final Duration LIMIT = Duration.ofSeconds(15);
 
   enum Stall {
-    DISK("disk", "the local disk hangs: its pending I/O makes no progress"),
-    PEER("peer", "I/O hangs while it waits for the peer's disk or the replication link"),
+    DISK(StalledDisks.WORD, "the local disk hangs: its pending I/O makes no progress"),
+    PEER(" stalled=peer", "I/O hangs while it waits for the peer's disk or the replication link"),
     /** DRBD 8.4 never completes a flush that was on the disk when it suspended the I/O. */
-    LOST_REQUEST("disk", "a request hangs inside DRBD; reboot this node if that persists");
+    LOST_REQUEST(
+        StalledDisks.WORD, "a request hangs inside DRBD; reboot this node if that persists");
 
     final String word;
     final String problem;
 
-    Stall(String place, String problem) {
-      this.word = " stalled=" + place;
+    Stall(String word, String problem) {
+      this.word = word;
       this.problem = problem;
+    }
+
+    boolean isLocal() {
+      return this != PEER;
     }
   }
 
@@ -34,12 +40,15 @@ final class StallDetector {
   private boolean mayHaveLostRequest;
 
   void sample(DrbdStatistics statistics, MonoTime now) {
-    mayHaveLostRequest =
-        statistics.io().userPending() > 0 && (mayHaveLostRequest || statistics.isSuspended());
+    sample(statistics.io(), statistics.isSuspended(), now);
+  }
+
+  void sample(DrbdStatistics.IoCounters io, boolean suspended, MonoTime now) {
+    mayHaveLostRequest = io.userPending() > 0 && (mayHaveLostRequest || suspended);
     if (mayHaveLostRequest && stall().equals(Optional.of(Stall.LOST_REQUEST))) {
       return; // The requests of other VMs on this volume do not complete the lost one.
     }
-    Optional<PendingIo> current = pending(statistics);
+    Optional<PendingIo> current = pending(io, suspended);
     if (!current.equals(pending)) {
       pending = current;
       since = Optional.of(now);
@@ -52,12 +61,11 @@ final class StallDetector {
     return pending.filter(_ -> overdue).map(PendingIo::place);
   }
 
-  private Optional<PendingIo> pending(DrbdStatistics statistics) {
-    DrbdStatistics.IoCounters io = statistics.io();
+  private Optional<PendingIo> pending(DrbdStatistics.IoCounters io, boolean suspended) {
     if (io.diskPending() > 0) {
       return Optional.of(new PendingIo(Stall.DISK, io.diskProgress()));
     }
-    if (io.userPending() == 0 || statistics.isSuspended()) {
+    if (io.userPending() == 0 || suspended) {
       return Optional.empty();
     }
     if (io.peerPending() > 0) {

@@ -68,7 +68,7 @@ public final class Controller {
   private final Function<String, Optional<Definitions>> reader;
   private final LocalNode local;
   private final LocalShutdown shutdown;
-  private final FencingPriority priority = new FencingPriority();
+  private final FencingPriority priority;
   private final StartupHold startupHold;
   private final StopWithoutLeader withoutLeader;
   private final RestartWithoutLeader restarts;
@@ -98,6 +98,7 @@ public final class Controller {
       Function<String, Optional<Definitions>> reader,
       Now now) {
     this.self = self;
+    this.priority = new FencingPriority(self);
     this.reader = reader;
     this.local = new LocalNode(self, incarnation);
     this.shutdown = new LocalShutdown(self, local);
@@ -341,7 +342,7 @@ public final class Controller {
     clockJumps.since(step.now()).ifPresent(by -> clockWasSet(by, step));
     local.tick(step);
     shutdown.tick(view, step);
-    priority.changed(local, view.indexed()).ifPresent(step::add);
+    priority.changed(local, view.indexed(), view.record()).ifPresent(step::add);
     if (leadership != null) {
       leadership.tick(view, step);
     }

@@ -2,6 +2,7 @@ package ha.policy.placement;
 
 import ha.model.Role;
 import ha.model.definition.OptionNames;
+import ha.model.ledger.StalledDisks;
 import ha.model.vm.VmOperation.VmMigration;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
@@ -22,6 +23,9 @@ final class VmChoices {
   private static final int MOVE = 2;
 
   private static final int RECORDED_MOVE = 1;
+
+  /** Outweighs any preference, but not a request for that server. */
+  private static final int BESIDE_HANGING_DISK = Scores.INFINITY / 2;
 
   final VmState state;
   private final Placements places;
@@ -149,6 +153,10 @@ final class VmChoices {
     boolean recorded = step == Step.MIGRATE && isRecordedTarget(node);
     int moves = home == null || home == node ? 0 : recorded ? RECORDED_MOVE : MOVE;
     long score = score(node) + (recorded ? stickiness(node) : 0);
+    // The volume of a stopped VM stays promoted, so its promotion score does not show the fault.
+    if (step == Step.START && StalledDisks.areIn(node.attributes)) {
+      score -= BESIDE_HANGING_DISK;
+    }
     boolean promotes = step == Step.START && !state.isPromotedOn(node);
     return new Choice(step, node.index, claim, score, moves, promotes);
   }

@@ -8,6 +8,7 @@ import ha.api.Order;
 import ha.api.ReplicaProblems;
 import ha.core.api.status.EvacuationStatus;
 import ha.model.ResourceId;
+import ha.model.Role;
 import ha.model.json.Json;
 import ha.simulation.cluster.VolumeWorkload;
 import ha.simulation.world.Machine;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hanging disk on the active server needs no person. */
@@ -74,6 +76,42 @@ final class HangingDiskTest {
     move(pair, "db", pair.idle);
     move(pair, "mail", pair.active);
     return pair;
+  }
+
+  /** The active server runs more VMs, so it would otherwise fence first. */
+  @ParameterizedTest
+  @EnumSource(names = {"NONE", "WITNESS", "FENCE_DISK_WITHOUT_BMCS"})
+  void theServerWithWorkingDisksSurvivesASplit(AddedDevice added) {
+    try (var pair =
+        new ServerPair(
+            added, 1, "", VolumeWorkload.VM, VolumeWorkload.SECOND_VM, VolumeWorkload.THIRD_VM)) {
+      move(pair, "db", pair.idle);
+      move(pair, "mail", pair.active);
+      pair.replica(pair.active).hangDisk();
+      pair.pass(40);
+      pair.split();
+      pair.pass(100);
+      assertThat(pair.stoppedVms).doesNotContain("db");
+      assertThat(pair.writers("web")).containsExactly(pair.idle);
+    }
+  }
+
+  @Test
+  void aVmDoesNotStartBesideAHangingDisk() {
+    try (var pair =
+        new ServerPair(AddedDevice.NONE, 1, "", VolumeWorkload.VM, VolumeWorkload.SECOND_VM)) {
+      moveToActive(pair, "db");
+      pair.order(pair.active, targetRole("db", Role.STOPPED));
+      pair.replica(pair.active).hangDisk();
+      pair.pass(50);
+      pair.order(pair.active, targetRole("db", Role.STARTED));
+      pair.pass(30);
+      assertThat(pair.writers("db")).containsExactly(pair.idle);
+    }
+  }
+
+  private static Order targetRole(String vm, Role role) {
+    return new Order.TargetRoleOrder(new ResourceId(vm), role, Optional.empty(), "");
   }
 
   private static void passWithRunning(ServerPair pair, int seconds, String... vms) {

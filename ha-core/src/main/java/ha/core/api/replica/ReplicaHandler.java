@@ -295,7 +295,14 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
               Fix.hactl("maintenance", "off"));
       return refuseAndAbort(refusal, vm.filter(_ -> !situation.isHandsOff(node, definitions)));
     }
-    if (!new ReplicaTiebreaker(situation, definitions).keepsVolume(resource, node, peer)) {
+    boolean together = Set.of(Standing.MEMBER, Standing.LEAVING).contains(situation.standing(peer));
+    Duration timeout = vm.isPresent() ? MIGRATION_END : CONNECTION;
+    boolean postponed = vm.filter(one -> isDelayedByMaintenance(one, peer)).isPresent();
+    boolean mayEnd = together && (postponed || asking.orElse(timeout).compareTo(timeout) < 0);
+    var tiebreaker = new ReplicaTiebreaker(situation, definitions);
+    if (!(mayEnd
+        ? tiebreaker.keepsVolume(resource, node, peer)
+        : tiebreaker.survivesFence(resource, node, peer))) {
       throw new Refusal(
           Kind.REFUSED,
           preparesMigration(resource, node)
@@ -304,10 +311,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
           "both replicas are promoted, and " + peer + " has priority",
           Fix.hactl("status"));
     }
-    boolean together = Set.of(Standing.MEMBER, Standing.LEAVING).contains(situation.standing(peer));
-    Duration timeout = vm.isPresent() ? MIGRATION_END : CONNECTION;
-    boolean postponed = vm.filter(one -> isDelayedByMaintenance(one, peer)).isPresent();
-    if (together && (postponed || asking.orElse(timeout).compareTo(timeout) < 0)) {
+    if (mayEnd) {
       ApiError retry =
           ApiError.of(
               RequestError.FENCE_PEER_REFUSED,

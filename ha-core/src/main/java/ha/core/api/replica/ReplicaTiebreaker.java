@@ -1,10 +1,10 @@
 package ha.core.api.replica;
 
-import ha.api.Replica;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.InstanceStates;
 import ha.core.controller.state.NodeReport;
 import ha.core.controller.state.Priorities;
+import ha.core.controller.state.ReplicaFitness;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -12,20 +12,13 @@ import ha.model.definition.Definitions;
 import ha.model.definition.MigrationVolumes;
 import ha.model.definition.NodeDefinition;
 import ha.model.history.InstanceState;
-import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import java.util.Comparator;
 
 /**
  * Chooses which of two members continues when their replicas or lock managers are disconnected. The
  * result does not depend on which member asks.
  */
 record ReplicaTiebreaker(ApiView situation, Definitions definitions) {
-
-  /** From the worst to the best replica to continue with. */
-  private enum Fitness {
-    UNFIT,
-    UNKNOWN,
-    FIT
-  }
 
   /**
    * If the volume has two primaries because of a migration, the node that runs the VM wins.
@@ -43,25 +36,26 @@ record ReplicaTiebreaker(ApiView situation, Definitions definitions) {
     return order != 0 ? order > 0 : wins(node, peer);
   }
 
-  private Fitness fitness(ResourceId volume, NodeName node) {
-    if (!situation.reports().containsKey(node)
-        || situation.record().override(ReplicaBehind.key(volume, node)).isPresent()) {
-      return Fitness.UNFIT;
+  /**
+   * The same for the choice of the server to fence, after a migration has failed to end. A VM on an
+   * unfit replica could not continue, and restarts on the other server.
+   */
+  boolean survivesFence(ResourceId volume, NodeName node, NodeName peer) {
+    if (hasOnlyFitReplica(volume, node, peer)) {
+      return true;
     }
-    return Replica.of(situation.record().attributes(), volume, node)
-        .map(ReplicaTiebreaker::fitness)
-        .orElse(Fitness.UNKNOWN);
+    return !hasOnlyFitReplica(volume, peer, node) && keepsVolume(volume, node, peer);
   }
 
-  /** DRBD's tools can block on a hanging disk before the stall is reported. */
-  private static Fitness fitness(Replica replica) {
-    if (replica.hasHangingDisk()) {
-      return Fitness.UNFIT;
-    }
-    if (replica.anyDiskIs("Unknown")) {
-      return Fitness.UNKNOWN;
-    }
-    return replica.isUpToDate() ? Fitness.FIT : Fitness.UNFIT;
+  private boolean hasOnlyFitReplica(ResourceId volume, NodeName node, NodeName other) {
+    return fitness(volume, node) == ReplicaFitness.FIT
+        && ReplicaFitness.of(situation.record(), volume, other) == ReplicaFitness.UNFIT;
+  }
+
+  private ReplicaFitness fitness(ResourceId volume, NodeName node) {
+    return situation.reports().containsKey(node)
+        ? ReplicaFitness.of(situation.record(), volume, node)
+        : ReplicaFitness.UNFIT;
   }
 
   /**
@@ -81,11 +75,15 @@ record ReplicaTiebreaker(ApiView situation, Definitions definitions) {
             .toList());
   }
 
-  /** Compares the nodes by their active resources, then by preference, then by name. */
+  /** Compares the nodes by all their replicas, their active resources, preference and name. */
   boolean wins(NodeName node, NodeName peer) {
-    int byClaim = Long.compare(priority(node), priority(peer));
-    int byPreference = byClaim != 0 ? byClaim : Integer.compare(preference(node), preference(peer));
-    return byPreference != 0 ? byPreference > 0 : node.compareTo(peer) < 0;
+    return Comparator.<NodeName>comparingInt(
+                one -> -ReplicaFitness.defects(situation.record(), one))
+            .thenComparingLong(this::priority)
+            .thenComparingInt(this::preference)
+            .thenComparing(Comparator.reverseOrder())
+            .compare(node, peer)
+        > 0;
   }
 
   /** The number of active resources on a node plus their priorities. */

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests which node keeps a dual-primary volume when the replication link is cut. A migration goes
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ReplicaTiebreakerTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
+  private static final ResourceId DISK = new ResourceId("disk");
   private static final Definitions DEFINITIONS =
       YamlReader.definitionsIn(
               "test.yaml",
@@ -104,16 +106,49 @@ final class ReplicaTiebreakerTest {
     assertThat(winners(report(done("important", "start", 1)), report())).containsExactly(BOB);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"disk=UpToDate stalled=disk", "disk=Diskless", "disk=Outdated"})
+  void aFaultOfAnotherVolumeOutranksThePriority(String fault) {
+    reportReplica(ALICE, "disk=UpToDate");
+    reportReplica(BOB, "disk=UpToDate");
+    reportReplica(ALICE, "other", fault);
+    ReplicaTiebreaker tiebreaker = tiebreaker(report(done("important", "start", 1)), report());
+    assertThat(tiebreaker.keepsVolume(DISK, BOB, ALICE)).isTrue();
+    assertThat(tiebreaker.wins(BOB, ALICE)).isTrue();
+    assertThat(tiebreaker.wins(ALICE, BOB)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "disk=UpToDate, disk=UpToDate stalled=disk, alice",
+    "disk=UpToDate, disk=Diskless, alice",
+    "disk=UpToDate, disk=Unknown, bob",
+    "disk=Diskless, disk=UpToDate stalled=disk, bob"
+  })
+  void aSourceWithAnUnfitReplicaMayEndItsMigrationButFencesNoHealthyTarget(
+      String alice, String bob, String survivor) {
+    reportReplica(ALICE, alice);
+    reportReplica(BOB, bob);
+    ReplicaTiebreaker tiebreaker = tiebreaker(report(), report(done("vm", "start", 1)));
+    assertThat(tiebreaker.keepsVolume(DISK, BOB, ALICE)).isTrue();
+    assertThat(tiebreaker.survivesFence(DISK, ALICE, BOB)).isEqualTo(survivor.equals("alice"));
+    assertThat(tiebreaker.survivesFence(DISK, BOB, ALICE)).isEqualTo(survivor.equals("bob"));
+  }
+
   private void reportReplica(NodeName node, String words) {
+    reportReplica(node, "disk", words);
+  }
+
+  private void reportReplica(NodeName node, String volume, String words) {
     Optional<String> value = Optional.of("resource=r0 role=Primary " + words);
-    commit(new LedgerEntry.AttributeChanged(Instant.EPOCH, node, "drbd-disk", value, "agent"));
+    commit(new LedgerEntry.AttributeChanged(Instant.EPOCH, node, "drbd-" + volume, value, "agent"));
   }
 
   private void commit(LedgerEntry entry) {
     record = record.apply(new Position(new Term(1), record.position().index() + 1), entry);
   }
 
-  private List<NodeName> winners(NodeReport alice, NodeReport bob) {
+  private ReplicaTiebreaker tiebreaker(NodeReport alice, NodeReport bob) {
     LeaderView leader =
         new LeaderView(
             new Term(1),
@@ -142,10 +177,13 @@ final class ReplicaTiebreakerTest {
             List.of(),
             Set.of(),
             List.of());
-    ReplicaTiebreaker tiebreaker = new ReplicaTiebreaker(view, DEFINITIONS);
+    return new ReplicaTiebreaker(view, DEFINITIONS);
+  }
+
+  private List<NodeName> winners(NodeReport alice, NodeReport bob) {
+    ReplicaTiebreaker tiebreaker = tiebreaker(alice, bob);
     return Stream.of(ALICE, BOB)
-        .filter(node ->
-            tiebreaker.keepsVolume(new ResourceId("disk"), node, node.equals(ALICE) ? BOB : ALICE))
+        .filter(node -> tiebreaker.keepsVolume(DISK, node, node.equals(ALICE) ? BOB : ALICE))
         .toList();
   }
 
