@@ -1,6 +1,7 @@
 package ha.membership.links;
 
 import ha.model.NodeName;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,7 @@ public final class Links implements AutoCloseable {
       throws LinksException {
     SerialGuard.install();
     Links links = new Links(config, threads, listener);
+    links.readInterfaces();
     links.wire.start();
     try {
       links.stack.start();
@@ -200,10 +203,31 @@ public final class Links implements AutoCloseable {
   /** The status of all links to all peers, sorted by peer name and link index. */
   public List<LinkStatus> status() {
     long now = System.nanoTime();
-    return wire.peers().values().stream()
-        .flatMap(peer -> peer.paths.stream())
-        .map(path -> path.status(now))
-        .toList();
+    return paths().map(path -> path.status(now)).toList();
+  }
+
+  /**
+   * Reads the MTU of each link's interface, which sets the size of its probes. The kernel can block
+   * this query, so the caller must not be a time-critical thread.
+   */
+  public void readInterfaces() {
+    for (InetSocketAddress own : config.ownLinks()) {
+      LocalLink.interfaceMtu(own).ifPresent(mtu -> setInterfaceMtu(own, mtu));
+    }
+  }
+
+  void setInterfaceMtu(InetSocketAddress own, int mtu) {
+    paths().filter(path -> path.local.equals(own)).forEach(path -> path.setInterfaceMtu(mtu));
+  }
+
+  /** Whether the link to this address of a peer loses packets that both interfaces accept. */
+  public boolean dropsLargePackets(InetAddress peer) {
+    return paths()
+        .anyMatch(path -> peer.equals(path.remote.getAddress()) && path.state.dropsLargePackets());
+  }
+
+  private Stream<PeerLink> paths() {
+    return wire.peers().values().stream().flatMap(peer -> peer.paths.stream());
   }
 
   /** The number of packets received with this verdict since startup. */

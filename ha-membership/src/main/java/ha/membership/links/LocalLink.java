@@ -2,12 +2,14 @@ package ha.membership.links;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,6 +82,16 @@ final class LocalLink {
       return true;
     } catch (IOException e) {
       return false;
+    }
+  }
+
+  /** The MTU of the interface that has the address; empty if there is none. */
+  static OptionalInt interfaceMtu(InetSocketAddress address) {
+    try {
+      NetworkInterface port = NetworkInterface.getByInetAddress(address.getAddress());
+      return port == null ? OptionalInt.empty() : OptionalInt.of(port.getMTU());
+    } catch (IOException e) {
+      return OptionalInt.empty();
     }
   }
 

@@ -17,7 +17,7 @@ final class PathMtu {
   /** The interval for checking whether a reduced MTU has grown. */
   private static final long AGAIN_NANOS = Duration.ofSeconds(10).toNanos();
 
-  private final int whole;
+  private int whole;
 
   /** The largest size known to arrive. Initially the maximum is assumed. */
   private int passes;
@@ -36,6 +36,23 @@ final class PathMtu {
     this.fails = whole + 1;
     this.trying = whole;
     this.againNanos = nowNanos;
+  }
+
+  /** Changes the maximum packet size. A known limit below it remains. */
+  void resize(int maximum) {
+    if (maximum == whole) {
+      return;
+    }
+    if (isWhole() || passes >= maximum) {
+      passes = maximum;
+      fails = maximum + 1;
+      trying = maximum;
+      unanswered = 0;
+    } else {
+      fails = Math.min(fails, maximum + 1);
+      trying = Math.min(trying, maximum);
+    }
+    whole = maximum;
   }
 
   /** The current packet size limit. */

@@ -3,6 +3,7 @@ package ha.membership.links;
 import ha.membership.links.LinkStatus.Direction;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,13 @@ final class PathState {
   private static final long LOSS_NANOS = Duration.ofSeconds(10).toNanos();
   private static final int LOSS_SAMPLE = 50;
 
+  private final int required;
   private final PathMtu size;
+
+  /** The largest UDP payload of the interface at each end; 0 while it is unknown. */
+  private int ownInterface;
+
+  private int peerInterface;
   private long slower = 1;
   private @Nullable InetSocketAddress source;
   private long arrivedNanos;
@@ -45,10 +52,11 @@ final class PathState {
   /**
    * Creates the state of one path.
    *
-   * @param whole the maximum packet size, if the peer supports fragments
+   * @param required the size of the cluster's largest unfragmented packet
    */
-  PathState(int whole, long nowNanos) {
-    size = new PathMtu(whole, nowNanos);
+  PathState(int required, long nowNanos) {
+    this.required = required;
+    size = new PathMtu(required, nowNanos);
     arrivedNanos = nowNanos - GRACE_NANOS;
     reachedNanos = arrivedNanos;
   }
@@ -56,6 +64,14 @@ final class PathState {
   /** Scales the timeouts for a link that is serviced only once per {@code ticks} ticks. */
   synchronized void lookedAfterEvery(int ticks) {
     slower = ticks;
+  }
+
+  synchronized void setOwnInterface(int largestPayload) {
+    ownInterface = largestPayload;
+  }
+
+  synchronized int ownInterface() {
+    return ownInterface;
   }
 
   /** Records a valid packet from the peer, even if the handshake is incomplete. */
@@ -109,13 +125,19 @@ final class PathState {
     if (received < 0 || entry.received() < received) {
       measureFrom(entry.received(), sent, nowNanos);
     }
+    if (entry.interfacePayload() > 0) {
+      peerInterface = entry.interfacePayload();
+    }
+    // TCP, and therefore replication, uses the smaller MTU of the two ends.
+    size.resize(Math.max(required, Math.min(ownInterface, peerInterface)));
     // Reports arrive over every link, so an unchanged count does not indicate a loss.
     if (entry.received() > Math.max(0, received)) {
       reachedNanos = nowNanos;
       size.arrived(entry.longest());
     }
     received = entry.received();
-    if (!size.isWhole() && !size.isMeasured()) {
+    // Neither the probes of a search nor an outage count as packet loss.
+    if ((!size.isWhole() && !size.isMeasured()) || !isAcknowledged(nowNanos)) {
       measureFrom(received, sent, nowNanos);
     } else if (nowNanos - lossSince > LOSS_NANOS && sent - sentThen >= LOSS_SAMPLE) {
       lostBefore = lostPercent;
@@ -124,7 +146,7 @@ final class PathState {
       measureFrom(received, sent, nowNanos);
     }
     told = true;
-    carries = size.passes();
+    carries = Math.min(required, size.passes());
   }
 
   private void measureFrom(long receivedNow, long sentNow, long nowNanos) {
@@ -138,9 +160,14 @@ final class PathState {
     return carries;
   }
 
-  /** Whether a reduced MTU has been measured. */
-  synchronized boolean isNarrow() {
-    return told && size.isMeasured();
+  /** The largest packet that arrives, once a reduced MTU has been measured. */
+  synchronized OptionalInt reducedMtu() {
+    return told && size.isMeasured() ? OptionalInt.of(size.passes()) : OptionalInt.empty();
+  }
+
+  /** Whether the probes of full size are lost. The result is kept while the peer is silent. */
+  synchronized boolean dropsLargePackets() {
+    return !size.isWhole();
   }
 
   synchronized boolean isSearching() {

@@ -13,7 +13,6 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerLink {
   private static final int SEND_BUFFER = 1 << 20;
+
+  /** The largest common jumbo frame. A loopback interface would get probes of 64 KiB. */
+  private static final int MAX_PROBED_MTU = 9216;
 
   final NodeName peer;
   final int link;
@@ -157,9 +159,13 @@ final class PeerLink {
     state.reached(nowNanos);
   }
 
+  void setInterfaceMtu(int mtu) {
+    state.setOwnInterface(Math.max(0, Math.min(mtu, MAX_PROBED_MTU) - headers()));
+  }
+
   /** Builds the report of packets received on this link. */
   LinkReport.Entry receipt() {
-    return new LinkReport.Entry(received.sum(), state.longest());
+    return new LinkReport.Entry(received.sum(), state.longest(), state.ownInterface());
   }
 
   /** Whether a packet was sent since the last call of {@link #lookedAfter}. */
@@ -187,7 +193,7 @@ final class PeerLink {
             : Optional.empty(),
         sent.sum(),
         state.way(nowNanos),
-        state.isNarrow() ? OptionalInt.of(state.carries() + headers()) : OptionalInt.empty(),
+        state.reducedMtu().stream().map(payload -> payload + headers()).findFirst(),
         state.lostPercent());
   }
 

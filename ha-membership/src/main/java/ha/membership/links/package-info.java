@@ -25,8 +25,8 @@
  * <p>Each daemon reports to its peers what it received on each link ({@code LinkReport}). It does
  * so once per second, five times per second if a link seems faulty, and less often in large
  * clusters. The reports reveal one-way links ({@code PathState}), packet loss, and the largest
- * packet that arrives ({@code PathMtu}). Larger packets are split ({@code PacketFragments}), so
- * delivery depends neither on IP fragmentation nor on ICMP messages.
+ * packet that arrives, up to the MTU of the interfaces ({@code PathMtu}). Larger packets are split
+ * ({@code PacketFragments}), so delivery depends neither on IP fragmentation nor on ICMP messages.
  */
 @NullMarked
 package ha.membership.links;

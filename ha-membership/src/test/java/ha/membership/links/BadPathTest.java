@@ -7,6 +7,7 @@ import ha.membership.links.LinkStatus.Direction;
 import ha.model.NodeName;
 import ha.testing.Slow;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,6 +89,27 @@ class BadPathTest {
       await()
           .atMost(SOON)
           .until(() -> b.beats.stream().anyMatch(heard -> Arrays.equals(heard.payload, beat)));
+    }
+  }
+
+  @Test
+  void lostJumboFramesAreReportedUntilTheRepair() throws Exception {
+    links(1);
+    InetAddress b0 = toB.getFirst().address().getAddress();
+    try (TestNode a = open("a", "b", toB);
+        TestNode b = open("b", "a", toA)) {
+      await().atMost(SOON).until(() -> a.hears("b") && b.hears("a"));
+      // The test's addresses belong to no interface.
+      a.links.setInterfaceMtu(at("a").getFirst(), 9000);
+      b.links.setInterfaceMtu(at("b").getFirst(), 9000);
+      toB.getFirst().passUpTo(1472);
+      await().atMost(SOON).until(() -> a.links.dropsLargePackets(b0));
+      await().atMost(SOON).until(() -> longest(a).equals(List.of(1500)));
+      assertThat(ways(b)).containsExactly(Direction.BOTH);
+      assertThat(longest(b)).containsExactly(0);
+
+      toB.getFirst().passUpTo(Integer.MAX_VALUE);
+      await().atMost(SOON).until(() -> !a.links.dropsLargePackets(b0));
     }
   }
 

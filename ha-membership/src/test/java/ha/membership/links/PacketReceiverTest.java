@@ -300,7 +300,7 @@ class PacketReceiverTest implements WireEvents {
 
   private void reportAfterASecond(long received) {
     now += 1_000_000_000L;
-    byte[] report = new LinkReport(List.of(new LinkReport.Entry(received, 100))).encode(0);
+    byte[] report = new LinkReport(List.of(new LinkReport.Entry(received, 100, 0))).encode(0);
     var origin = new PacketReceiver.Origin(link, peerB().links.getFirst(), false);
     wire().receiver().take(origin, sealed, seal(PacketFormat.LINK_REPORT, report), now);
     wire().tick(now);

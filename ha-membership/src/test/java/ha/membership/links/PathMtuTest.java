@@ -65,6 +65,24 @@ class PathMtuTest {
   }
 
   @Test
+  void lostJumboFramesAreNoticedBeforeDrbdTimesOut() {
+    size.resize(8972);
+    carries = 8972;
+    run(10);
+    carries = 1472;
+    run(8);
+    assertThat(size.isWhole()).isFalse();
+    run(30);
+    assertThat(size.passes()).isEqualTo(1472);
+    assertThat(size.isMeasured()).isTrue();
+
+    size.resize(4000);
+    assertThat(size.isWhole()).isFalse();
+    size.resize(1472);
+    assertThat(size.isWhole()).isTrue();
+  }
+
+  @Test
   void lossAloneDoesNotMakeAPathNarrow() {
     loss = 0.3;
     run(3600);

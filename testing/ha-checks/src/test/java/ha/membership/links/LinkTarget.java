@@ -98,7 +98,7 @@ public final class LinkTarget implements FuzzTarget, WireEvents {
         seed(
             1,
             PacketFormat.LINK_REPORT,
-            new LinkReport(List.of(new LinkReport.Entry(5, 1400))).encode(0)),
+            new LinkReport(List.of(new LinkReport.Entry(5, 1400, 1472))).encode(0)),
         seed(1, PacketFormat.STACK, StreamFrame.part(1, 0, 4, new byte[4], 0, 4)),
         seed(1, PacketFormat.FRAGMENT, piece),
         seed(1, PacketFormat.DUPLICATE, hello.encode()),
