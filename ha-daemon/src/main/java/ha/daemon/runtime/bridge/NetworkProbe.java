@@ -102,7 +102,9 @@ final class NetworkProbe {
       path.sinceReceived = path.sinceReceived.plus(elapsed);
       path.sinceAcknowledged = path.sinceAcknowledged.plus(elapsed);
     }
-    List<ProbeFrame> frames = port.receive();
+    // A switch floods the packets for other nodes if a bond hides their addresses.
+    List<ProbeFrame> frames =
+        port.receive().stream().filter(frame -> frame.destination() == port.address()).toList();
     for (var peer : peers.entrySet()) {
       long address = peer.getValue().address();
       ProbedPath path = paths.computeIfAbsent(peer.getKey(), _ -> new ProbedPath());

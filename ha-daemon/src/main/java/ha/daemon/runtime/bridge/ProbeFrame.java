@@ -10,6 +10,8 @@ import java.util.Optional;
  * A test packet between two MAC addresses. It is UDP over IPv4, because a host's firewall would not
  * see a private EtherType.
  *
+ * @param source the sender's address. The payload repeats it, because a bond in the mode {@code
+ *     balance-tlb} or {@code balance-alb} replaces the one in the Ethernet header.
  * @param acknowledges the sender has recently received a packet from the destination
  */
 public record ProbeFrame(long destination, long source, boolean acknowledges) {
@@ -20,20 +22,22 @@ public record ProbeFrame(long destination, long source, boolean acknowledges) {
    */
   private static final byte[] HEADERS =
       HexFormat.of()
-          .parseHex("0800" + "4500002e00004000011125c0a9fe0001a9fe0002" + "00090009001a0000");
+          .parseHex("0800" + "4500003400004000011125baa9fe0001a9fe0002" + "0009000900200000");
 
   private static final byte[] LABEL = "had network test ".getBytes(StandardCharsets.US_ASCII);
   private static final int MAC_BYTES = 6;
   private static final int LABEL_OFFSET = 2 * MAC_BYTES + HEADERS.length;
   private static final int FLAG_OFFSET = LABEL_OFFSET + LABEL.length;
+  private static final int LENGTH = FLAG_OFFSET + 1 + MAC_BYTES;
 
   byte[] bytes() {
-    return ByteBuffer.allocate(FLAG_OFFSET + 1)
+    return ByteBuffer.allocate(LENGTH)
         .put(mac(destination))
         .put(mac(source))
         .put(HEADERS)
         .put(LABEL)
         .put((byte) (acknowledges ? 1 : 0))
+        .put(mac(source))
         .array();
   }
 
@@ -43,12 +47,14 @@ public record ProbeFrame(long destination, long source, boolean acknowledges) {
         || !Arrays.equals(frame, LABEL_OFFSET, FLAG_OFFSET, LABEL, 0, LABEL.length)) {
       return Optional.empty();
     }
-    ByteBuffer bytes = ByteBuffer.wrap(frame);
+    // The packets of version 1.2.0 end after the flag.
+    int sender = frame.length < LENGTH ? MAC_BYTES : FLAG_OFFSET + 1;
     return Optional.of(
-        new ProbeFrame(
-            bytes.getLong(0) >>> Short.SIZE,
-            bytes.getLong(MAC_BYTES) >>> Short.SIZE,
-            frame[FLAG_OFFSET] == 1));
+        new ProbeFrame(address(frame, 0), address(frame, sender), frame[FLAG_OFFSET] == 1));
+  }
+
+  private static long address(byte[] frame, int offset) {
+    return ByteBuffer.allocate(Long.BYTES).put(frame, offset, MAC_BYTES).getLong(0) >>> Short.SIZE;
   }
 
   static byte[] mac(long address) {

@@ -19,11 +19,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +41,7 @@ class NetworkProbeWatchTest {
   private ClusterRecord record = ClusterRecord.EMPTY;
   private Definitions definitions = configuration("192.0.2", "rack: a");
   private int entries;
+  private UnaryOperator<byte[]> onTheWay = UnaryOperator.identity();
   private final ProbingNode alice;
   private ProbingNode bob;
 
@@ -93,7 +96,7 @@ class NetworkProbeWatchTest {
     @Override
     public void send(ProbeFrame frame) {
       if (!blocked.contains(name)) {
-        wire.add(ProbeFrame.parse(frame.bytes()).orElseThrow());
+        wire.add(ProbeFrame.parse(onTheWay.apply(frame.bytes())).orElseThrow());
       }
     }
 
@@ -169,6 +172,23 @@ class NetworkProbeWatchTest {
   void aNetworkThatNeverReachedThePeerIsNotVerified() {
     blocked.add(BOB);
     assertThat(after(120)).isEqualTo(NOT_VERIFIED);
+  }
+
+  @Test
+  void aBondThatReplacesTheSourceAddressIsNoFault() {
+    assertPassesAfter(6);
+    onTheWay =
+        frame -> {
+          Arrays.fill(frame, 6, 12, (byte) 0x42);
+          return frame;
+        };
+    assertPassesAfter(60);
+  }
+
+  @Test
+  void theShorterPacketsOfVersion12Pass() {
+    onTheWay = frame -> Arrays.copyOf(frame, 60);
+    assertPassesAfter(60);
   }
 
   @Test
