@@ -14,6 +14,7 @@ import ha.model.Incarnation;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.ToolEvidence;
+import ha.model.vm.UplinkReport;
 import ha.model.yaml.YamlReader;
 import ha.storage.simulated.SimulatedHost;
 import ha.vm.VmCluster;
@@ -191,6 +192,21 @@ final class SshWatchTest {
     assertThat(host.commands()).hasSize(1);
     daemon.pass(Duration.ofMinutes(1));
     assertThat(watch.sharedCheck().getCount()).isOne();
+  }
+
+  @Test
+  void theCheckForAnUnreachableVmRunsDuringTheUplinkDelay() {
+    daemon.pass(Duration.ofSeconds(5));
+    host.clearCommands();
+    UplinkReport.EMPTY
+        .withLost("br0", leader.now)
+        .changesSince(UplinkReport.EMPTY)
+        .forEach((name, value) -> leader.setAttribute(ALICE, name, value));
+    publish();
+    daemon.pass(Duration.ofSeconds(5));
+
+    assertThat(host.commands()).hasSize(1);
+    assertThat(watch.sharedCheck().getCount()).isZero();
   }
 
   @Test
