@@ -116,6 +116,14 @@ public interface ClusterView {
     return false;
   }
 
+  /**
+   * Whether the cluster's link to this numeric address loses packets of its full MTU. False if it
+   * is not a link of another node. Returns immediately.
+   */
+  default boolean dropsLargePackets(String address) {
+    return false;
+  }
+
   /** Whether the nodes have reported a split brain of the resource. Returns immediately. */
   default boolean hasSplitBrain(ResourceId resource) {
     return false;

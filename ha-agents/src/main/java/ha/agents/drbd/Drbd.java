@@ -41,6 +41,7 @@ final class Drbd {
   private final Path system;
   private List<Integer> unlistedMinors = List.of();
   private Optional<DrbdConf> configuration = Optional.empty();
+  private List<DrbdDump.DrbdAddress> addresses = List.of();
   private Optional<String> generation = Optional.empty();
   private boolean mayAllowTwoPrimaries;
   private boolean misconfigured;
@@ -258,14 +259,17 @@ final class Drbd {
 
   DrbdConf configuration() throws InterruptedException {
     if (configuration.isEmpty()) {
-      configuration =
-          Optional.of(
-              tools
-                  .query(DUMP, DrbdDriver.dump(resource))
-                  .map(DrbdDump::settings)
-                  .orElse(DrbdConf.UNKNOWN));
+      Optional<DrbdDump> dump = tools.query(DUMP, DrbdDriver.dump(resource));
+      configuration = Optional.of(dump.map(DrbdDump::settings).orElse(DrbdConf.UNKNOWN));
+      addresses = dump.map(all -> all.addresses(resource)).orElse(List.of());
     }
     return configuration.get();
+  }
+
+  /** The replication addresses of all hosts in {@code drbd.conf}. */
+  List<DrbdDump.DrbdAddress> addresses() throws InterruptedException {
+    configuration();
+    return addresses;
   }
 
   /** Loads the kernel module if necessary. */

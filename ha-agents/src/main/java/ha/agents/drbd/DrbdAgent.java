@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /**
  * Starts, promotes and demotes a DRBD resource. Never discards data: after a split brain, the
@@ -113,6 +114,7 @@ public final class DrbdAgent implements ResourceAgent {
       case Found.Unclear unclear -> disks.unanswered(call, drbd, unclear.result());
       case Found.Absent absent -> {
         disks.forget(drbd.name());
+        reconnection.forget(call, drbd);
         ReplicaAttributes.gone(call);
         yield AgentResult.NOT_RUNNING;
       }
@@ -128,8 +130,11 @@ public final class DrbdAgent implements ResourceAgent {
         !call.interval().isZero()
             && (state.isInSync() || !settings.cluster().isUnmanaged(call.resource()));
     BackingDisks.DiskReport disk = disks.check(call, drbd, state, mayRepair);
+    if (mayRepair) {
+      reconnection.holdIfStalled(call, drbd, state, facts, disks.isAnyHanging());
+    }
     String resync = resyncs.words(drbd, state, call.clock().now());
-    DrbdPeers peers = DrbdPeers.forPromotion(settings.cluster(), facts, call, drbd, state);
+    DrbdPeers peers = peers(call, drbd, state, facts);
     new ReplicaAttributes(call, drbd)
         .publish(state, peers, resync + disk.words(), disks.isAnyHanging());
     new TwoPrimaries(call, drbd).disallowIfUnused(state);
@@ -146,7 +151,9 @@ public final class DrbdAgent implements ResourceAgent {
       }
       drbd.promoteNewDisks(state);
     }
-    if (MonitorRounds.includes(call) && disk.problem().isEmpty()) {
+    if (MonitorRounds.includes(call)
+        && disk.problem().isEmpty()
+        && !reconnection.hasOpenStall(state)) {
       drbd.asSteady(state).ifPresent(replica -> steady.put(call.resource(), replica));
     }
     return disk.addTo(role(state));
@@ -167,8 +174,15 @@ public final class DrbdAgent implements ResourceAgent {
       return Watch.NONE;
     }
     EventFilter changes = new EventFilter(resource.get());
+    Predicate<String> concerns =
+        line -> {
+          changes
+              .connectionState(line)
+              .ifPresent(state -> reconnection.observe(resource.get(), state, call.clock().now()));
+          return changes.worthALook(line);
+        };
     Following stream =
-        view.drbd().watch(call.resource(), call.commands(), changes::worthALook, observer::changed);
+        view.drbd().watch(call.resource(), call.commands(), concerns, observer::changed);
     observer.changed(); // A stream that is already open does not repeat the latest events.
     return stream::close;
   }
@@ -248,6 +262,7 @@ public final class DrbdAgent implements ResourceAgent {
         }
         case Found.Absent absent -> {
           disks.forget(resource.get());
+          reconnection.forget(call, drbd);
           ReplicaAttributes.gone(call);
           return AgentResult.OK;
         }
@@ -382,7 +397,12 @@ public final class DrbdAgent implements ResourceAgent {
   }
 
   private DrbdPeers peers(AgentCall call, Drbd drbd, DrbdState state) throws InterruptedException {
+    return peers(call, drbd, state, settings.cluster().facts());
+  }
+
+  private DrbdPeers peers(AgentCall call, Drbd drbd, DrbdState state, Facts facts)
+      throws InterruptedException {
     return DrbdPeers.forPromotion(
-        settings.cluster(), settings.cluster().facts(), call, drbd, state);
+        settings.cluster(), facts, call, drbd, state, reconnection.isHolding(state));
   }
 }

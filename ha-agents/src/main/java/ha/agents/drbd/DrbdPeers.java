@@ -23,22 +23,22 @@ import java.util.TreeSet;
  * @param nodes the state of each node, including this one; empty if unknown
  * @param present the nodes whose replica is up and may be written to
  * @param configuration the settings in {@code drbd.conf}; not read while replicas are in sync
- * @param waitsForAddress the replica is StandAlone only because its address is missing
+ * @param waitsForLink the replica is StandAlone only because its link lacks the address or stalls
  */
 record DrbdPeers(
     SortedMap<NodeName, Standing> nodes,
     Set<NodeName> present,
     NodeName self,
     DrbdConf configuration,
-    boolean waitsForAddress) {
+    boolean waitsForLink) {
   static DrbdPeers of(Facts facts, AgentCall call, DrbdConf configuration) {
     return new DrbdPeers(
         facts.nodes(), facts.present(call.resource()), call.node(), configuration, false);
   }
 
-  /** The view for deciding on a promotion, in which a missing address counts as a cut cable. */
+  /** The view for a promotion, in which a missing address or a hold counts as a cut cable. */
   static DrbdPeers forPromotion(
-      ClusterView cluster, Facts facts, AgentCall call, Drbd drbd, DrbdState state)
+      ClusterView cluster, Facts facts, AgentCall call, Drbd drbd, DrbdState state, boolean held)
       throws InterruptedException {
     return new DrbdPeers(
         facts.nodes(),
@@ -46,13 +46,13 @@ record DrbdPeers(
         call.node(),
         drbd.configuration(state),
         !state.isPrimary()
-            && drbd.waitsForAddress(state)
+            && (held || drbd.waitsForAddress(state))
             && !cluster.hasSplitBrain(call.resource()));
   }
 
   /** True if the replica may be StandAlone because DRBD has refused the peer's data. */
   boolean mayHaveDiverged(DrbdState state) {
-    return state.isGivenUp() && !waitsForAddress;
+    return state.isGivenUp() && !waitsForLink;
   }
 
   /**

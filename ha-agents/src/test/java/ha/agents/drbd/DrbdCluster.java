@@ -28,6 +28,8 @@ final class DrbdCluster implements ClusterView {
   /** The requests that may fence a node. */
   final List<String> declarations = new ArrayList<>();
 
+  final Set<String> narrowLinks = new TreeSet<>();
+
   boolean hasLeader = true;
   boolean splitBrain;
   boolean unmanaged;
@@ -68,6 +70,11 @@ final class DrbdCluster implements ClusterView {
   @Override
   public SortedMap<NodeName, Long> outdatedReplicas(ResourceId resource) {
     return new TreeMap<>(marks);
+  }
+
+  @Override
+  public boolean dropsLargePackets(String address) {
+    return narrowLinks.contains(address);
   }
 
   @Override

@@ -115,7 +115,8 @@ final class DrbdDouble implements Commands {
       case "drbdadm" ->
           words.contains("--dry-run")
               ? said(0, template("/drbd/up-dry-run-84.txt"))
-              : admin(words.get(1), words.get(2), command.errorsToo());
+              : admin(
+                  words.get(1), words.get(words.contains("--force") ? 3 : 2), command.errorsToo());
       case "drbdmeta" ->
           hasDisk ? said(0, "") : said(20, "open(/dev/ha/r0) failed: No such file or directory\n");
       default -> new CommandOutcome.NotStarted("setsid: failed to execute " + words.getFirst());
@@ -181,6 +182,10 @@ final class DrbdDouble implements Commands {
                   + ((configured ? connection.equals("Connected") : crashed) ? 1 : 0)
                   + ":0:0:0\n");
       case "connect" -> said(0, "");
+      case "disconnect" -> {
+        cut("StandAlone");
+        yield said(0, "");
+      }
       case "outdate" -> {
         disk = "Outdated";
         yield said(0, "");

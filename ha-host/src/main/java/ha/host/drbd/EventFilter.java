@@ -3,6 +3,7 @@ package ha.host.drbd;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -56,6 +57,19 @@ public final class EventFilter {
       case "create", "destroy" -> true;
       default -> false;
     };
+  }
+
+  /**
+   * The connection state that the line reports for the resource. A query would miss a state such as
+   * {@code Timeout}, which lasts only a moment.
+   */
+  public Optional<String> connectionState(String line) {
+    if (!line.contains(" connection:")) {
+      return Optional.empty();
+    }
+    Map<String, String> values = Events2.values(Events2.words(line));
+    return Optional.ofNullable(values.get("connection"))
+        .filter(_ -> resource.equals(values.get("name")));
   }
 
   private boolean differs(String object, Map<String, String> values) {

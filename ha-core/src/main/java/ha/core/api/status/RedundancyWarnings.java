@@ -69,6 +69,7 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
       situation.reports().keySet().forEach(node -> fenceDisk(node).ifPresent(found::add));
       found.addAll(NodeStateUnknown.in(situation));
       found.addAll(DrbdadmFails.in(situation));
+      found.addAll(ReplicationLinkStalls.in(situation));
       found.addAll(VolumeHeldOpen.problems(situation, definitions));
       found.addAll(MaintenanceWithoutEnd.problems(situation.record(), definitions, situation.at()));
       found.addAll(VmCheckStalled.in(situation));

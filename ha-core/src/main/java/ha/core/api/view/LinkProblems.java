@@ -90,7 +90,7 @@ public interface LinkProblems {
     @Override
     public Message message() {
       return ofLink(linkName() + " drops packets larger than " + bytes + " bytes")
-          .next("the cluster sends smaller packets")
+          .next("the cluster sends smaller packets, but replication on this link can stall")
           .fixes(
               Fix.advice(
                   "set the same MTU on both nodes and on every switch and tunnel between them"));

@@ -41,6 +41,7 @@ import ha.model.yaml.read.AgentCatalog;
 import ha.policy.whatif.LookAhead;
 import ha.vm.ssh.SshWatch;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,6 +85,7 @@ public final class AgentAdapter implements AutoCloseable {
           new ThreadPoolExecutor.DiscardPolicy());
 
   private volatile Optional<MonoTime> guestDeadline = Optional.empty();
+  private volatile Predicate<InetAddress> narrowLinks = _ -> false;
   private final Prerequisites prerequisites;
   private final CopySearch copies;
   private final UnitGuardTask unitGuards;
@@ -110,7 +113,8 @@ public final class AgentAdapter implements AutoCloseable {
                     core::state,
                     () -> guestDeadline,
                     newest::get,
-                    view));
+                    view,
+                    address -> narrowLinks.test(address)));
     settings
         .journal()
         .endLeftovers()
@@ -196,6 +200,11 @@ public final class AgentAdapter implements AutoCloseable {
 
   public HostView hostView() {
     return view;
+  }
+
+  /** Sets the test of whether the link to a peer's address drops packets of its full MTU. */
+  public void setLinkProbe(Predicate<InetAddress> dropsLargePackets) {
+    narrowLinks = dropsLargePackets;
   }
 
   private Validations validations() {

@@ -28,6 +28,7 @@ import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
 import ha.model.ledger.OutdatedCause;
 import ha.model.snapshot.Standing;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -52,7 +54,8 @@ public record ClusterFacts(
     Supplier<ClusterRecord> state,
     Supplier<Optional<MonoTime>> shutdown,
     Supplier<Optional<Definitions>> definitions,
-    HostView host)
+    HostView host,
+    Predicate<InetAddress> narrowLinks)
     implements ClusterView {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -262,6 +265,15 @@ public record ClusterFacts(
         .flatMap(status -> status.quorum().takeover())
         .filter(takeover -> takeover.alone().contains(new ResourceId(resource.base())))
         .isPresent();
+  }
+
+  @Override
+  public boolean dropsLargePackets(String address) {
+    try {
+      return narrowLinks.test(InetAddress.ofLiteral(address));
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
   }
 
   @Override

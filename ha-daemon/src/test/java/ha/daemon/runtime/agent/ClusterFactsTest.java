@@ -239,6 +239,7 @@ final class ClusterFactsTest {
         () -> ClusterRecord.EMPTY,
         Optional::empty,
         Optional::empty,
-        new HostView(MonoClock.SYSTEM));
+        new HostView(MonoClock.SYSTEM),
+        _ -> false);
   }
 }

@@ -24,6 +24,9 @@ public final class ModelLink {
   private final ModelReplica first;
   private final ModelReplica second;
   private boolean established;
+  private BooleanSupplier dropsData = () -> false;
+  private long requestTimeoutTicks;
+  private long stalledTicks;
   private long resyncTicks;
 
   /** Two stopped replicas with equal content. {@code cable} tells whether packets get through. */
@@ -37,6 +40,23 @@ public final class ModelLink {
     long generation = newGeneration();
     first = new ModelReplica(this, one, generation);
     second = new ModelReplica(this, other, generation);
+  }
+
+  /**
+   * While {@code fault} is true, the handshake and the pings pass, but no data does.
+   *
+   * @param requestTimeout {@code timeout} times {@code ko-count}
+   */
+  public void dropDataWhile(BooleanSupplier fault, Duration requestTimeout) {
+    dropsData = fault;
+    requestTimeoutTicks = requestTimeout.dividedBy(TICK);
+  }
+
+  /** Whether writes or a resynchronization wait on a connection that carries no data. */
+  boolean isClogged() {
+    return dropsData.getAsBoolean()
+        && isPassing()
+        && replicas().stream().anyMatch(ModelReplica::sendsData);
   }
 
   public List<ModelReplica> replicas() {
@@ -69,6 +89,12 @@ public final class ModelLink {
   }
 
   public void tick() {
+    stalledTicks = isClogged() ? stalledTicks + 1 : 0;
+    if (stalledTicks > requestTimeoutTicks) {
+      ModelReplica sender = first.sendsData() ? first : second;
+      sender.loseConnection("Timeout");
+      sender.peer().loseConnection("NetworkFailure");
+    }
     if (isPassing()) {
       first.timeoutTicks = 0;
       second.timeoutTicks = 0;
@@ -82,7 +108,7 @@ public final class ModelLink {
           // One ping-timeout, after up to two ping-int.
           side.timeoutTicks = dice.between(10, 70);
         } else if (--side.timeoutTicks == 0) {
-          side.loseConnection();
+          side.loseConnection("NetworkFailure");
         }
       }
     }
@@ -199,6 +225,7 @@ public final class ModelLink {
   private void resynchronize(ModelReplica target) {
     if (target.disk != INCONSISTENT
         || target.peerDisk != UP_TO_DATE
+        || isClogged()
         || first.resyncPaused
         || second.resyncPaused
         || --resyncTicks > 0) {

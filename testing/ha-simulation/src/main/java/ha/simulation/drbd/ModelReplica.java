@@ -25,6 +25,9 @@ public final class ModelReplica {
     /** Starts the fence-peer handler, which reports whether the peer is outdated or off. */
     void fencePeer(Consumer<Boolean> result);
 
+    /** Reports the transient state in which a connection ends, such as {@code Timeout}. */
+    void connectionLost(String state);
+
     /** Called after each step that may have changed the state. */
     void stateChanged();
   }
@@ -97,7 +100,13 @@ public final class ModelReplica {
     if (hangs) {
       return true;
     }
-    return connected && !link.isPassing();
+    return connected && (!link.isPassing() || link.isClogged());
+  }
+
+  /** Whether this side has writes or resynchronization data for its peer. */
+  boolean sendsData() {
+    return peerDisk != DISKLESS
+        && ((primary && host.isOpen()) || replication().equals("SyncSource"));
   }
 
   /** Whether this side is Primary and knows of an up-to-date disk. */
@@ -204,6 +213,12 @@ public final class ModelReplica {
       backing.peerOutdated = peerDisk.isStale();
       exposed = backing.current;
     }
+  }
+
+  /** DRBD's events report the {@code cause} as the connection state, but only for a moment. */
+  void loseConnection(String cause) {
+    host.connectionLost(cause);
+    loseConnection();
   }
 
   void loseConnection() {

@@ -72,7 +72,8 @@ final class HostedDrbdAgent implements MonoClock, Commands, AttributeSink {
             () -> daemon.core().controller().record(),
             Optional::empty,
             () -> Optional.of(daemon.definitions()),
-            new HostView(this));
+            new HostView(this),
+            _ -> volume.isProbeFailing());
     Path root = volume.systemRoot();
     this.agent =
         new DrbdAgent(new AgentSettings(root, root, root, root, this, this, cluster), root);

@@ -60,6 +60,14 @@ public final class ReplicaServer implements ModelReplica.ReplicaHost {
   }
 
   @Override
+  public void connectionLost(String cause) {
+    machine.note("drbd: " + cause);
+    follower.accept(
+        "change connection name:%s peer-node-id:0 conn-name:peer connection:%s role:Unknown\n"
+            .formatted(volume.name(), cause));
+  }
+
+  @Override
   public void stateChanged() {
     String now = tools().summary();
     if (now.equals(state)) {

@@ -17,12 +17,17 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A managed volume with contents, and the VM or file system that writes numbers to it. */
 public final class SimulatedVolume implements AutoCloseable {
   /** The counter of acknowledged writes. */
   public static final String WRITES = "acknowledged writes";
+
+  /** The time that the links' probes need to notice a smaller MTU, and to notice its repair. */
+  private static final Duration PROBE_DELAY = Duration.ofSeconds(7);
 
   /** Receives the events that the oracle checks. */
   public interface VolumeObserver {
@@ -46,6 +51,9 @@ public final class SimulatedVolume implements AutoCloseable {
   private final Path systemRoot;
   private int acknowledged;
   private long cutUntilNanos;
+  private long stallsUntilNanos;
+  private long narrowSinceNanos;
+  private long narrowUntilNanos;
 
   SimulatedVolume(
       World world, ManagedVolume volume, String user, Dice dice, VolumeObserver observer) {
@@ -62,6 +70,7 @@ public final class SimulatedVolume implements AutoCloseable {
             .toList();
     this.link =
         new ModelLink(dice.split(), this::isCableWorking, servers.getFirst(), servers.getLast());
+    link.dropDataWhile(this::dropsData, requestTimeout());
     try {
       systemRoot = Files.createTempDirectory("ha-simulation");
       Files.createDirectories(systemRoot.resolve("sys/module/drbd"));
@@ -127,9 +136,43 @@ public final class SimulatedVolume implements AutoCloseable {
     cutUntilNanos = Math.max(cutUntilNanos, world.timeline().now().plus(span).toNanos());
   }
 
+  /** The replication link gets a small MTU: DRBD connects, but its writes stall. */
+  public void dropLargePackets(Duration span) {
+    long now = world.timeline().nowNanos();
+    if (!isProbeFailing() && now >= narrowUntilNanos) {
+      narrowSinceNanos = now;
+    }
+    narrowUntilNanos = Math.max(narrowUntilNanos, now + span.toNanos());
+  }
+
+  /** Like {@link #dropLargePackets}, but for a cause that the links' probes do not find. */
+  public void stallWrites(Duration span) {
+    stallsUntilNanos = Math.max(stallsUntilNanos, world.timeline().now().plus(span).toNanos());
+  }
+
+  private boolean dropsData() {
+    return world.timeline().nowNanos() < Math.max(stallsUntilNanos, narrowUntilNanos);
+  }
+
+  boolean isProbeFailing() {
+    long probed = world.timeline().nowNanos() - PROBE_DELAY.toNanos();
+    return probed >= narrowSinceNanos && probed < narrowUntilNanos;
+  }
+
+  private Duration requestTimeout() {
+    return Duration.ofMillis(100L * netOption("timeout", 60) * netOption("ko-count", 7));
+  }
+
+  private int netOption(String name, int byDefault) {
+    Matcher option = Pattern.compile("(?m)^\\s*" + name + " (\\d+);").matcher(configuration);
+    return option.find() ? Integer.parseInt(option.group(1)) : byDefault;
+  }
+
   /** Repairs the link and the disks. */
   public void heal() {
     cutUntilNanos = 0;
+    stallsUntilNanos = 0;
+    narrowUntilNanos = Math.min(narrowUntilNanos, world.timeline().nowNanos());
     link.replicas().forEach(ModelReplica::returnDisk);
   }
 
