@@ -170,3 +170,4 @@ nav:
           - docs/development/adr/0013-the-last-server.md
           - docs/development/adr/0014-differential-backups.md
           - docs/development/adr/0015-vm-placement.md
+          - docs/development/adr/0016-resume-before-the-fence.md

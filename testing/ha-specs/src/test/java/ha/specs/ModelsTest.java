@@ -41,10 +41,12 @@ class ModelsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "FenceDisk",
         "Fencing",
         "Handover",
         "Leases",
         "Replicas",
+        "Resume",
         "Takeover",
         "Survivor",
         "Terms",
