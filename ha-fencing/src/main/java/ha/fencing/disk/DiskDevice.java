@@ -36,9 +36,10 @@ import java.util.function.BooleanSupplier;
  *       one lease time, it either learns of the fence from the log or loses its lease.
  * </ul>
  *
- * <p>The node is therefore reset after the sum of the loss timeout, the lease, the watchdog timeout
- * and a margin. A message whose signature the node does not accept makes its slot unreadable, so
- * this also holds if the two nodes disagree about their keys.
+ * <p>The loss timeout and the lease run at the same time. The node is therefore reset after the
+ * longer of the two, its reset time, and the rest of the margin (FenceDisk.tla). A message whose
+ * signature the node does not accept makes its slot unreadable, so this also holds if the two nodes
+ * disagree about their keys.
  */
 final class DiskDevice implements FenceDevice {
   private static final Duration IO = Duration.ofSeconds(10);
@@ -49,6 +50,7 @@ final class DiskDevice implements FenceDevice {
   private final NodeName self;
   private final Incarnation first;
   private final Duration margin;
+  private final Duration lease;
 
   /** The end of the wait for each written message. */
   private final Map<DiskMessage, Deadline> waits = new ConcurrentHashMap<>();
@@ -56,6 +58,7 @@ final class DiskDevice implements FenceDevice {
   /**
    * @param first the first incarnation of the local daemon process
    * @param margin covers the lease and clock drift
+   * @param lease the longest membership lease
    */
   DiskDevice(
       DiskRuntime runtime,
@@ -63,13 +66,15 @@ final class DiskDevice implements FenceDevice {
       Path path,
       NodeName self,
       Incarnation first,
-      Duration margin) {
+      Duration margin,
+      Duration lease) {
     this.runtime = runtime;
     this.id = id;
     this.path = path;
     this.self = self;
     this.first = first;
     this.margin = margin;
+    this.lease = lease;
   }
 
   @Override
@@ -87,8 +92,8 @@ final class DiskDevice implements FenceDevice {
     return Duration.ofMinutes(7).plus(margin);
   }
 
-  /** A written message, and the maximum time until the target acts on it. */
-  private record Sent(DiskMessage message, Duration obeyedWithin) {}
+  /** A written message, and the maximum time until the target is reset. */
+  private record Sent(DiskMessage message, Duration resetWithin) {}
 
   /** An operation whose exceptions {@link #answer} converts to a result. */
   private interface Attempt {
@@ -129,8 +134,7 @@ final class DiskDevice implements FenceDevice {
     Sent sent =
         onDisk(OpenMode.READ_WRITE, limit, disk -> send(disk, target, stillWanted, written));
     Deadline over =
-        waits.computeIfAbsent(
-            sent.message(), m -> runtime.deadlineAfter(sent.obeyedWithin().plus(margin)));
+        waits.computeIfAbsent(sent.message(), m -> runtime.deadlineAfter(sent.resetWithin()));
     runtime.await(new CompletableFuture<>(), over.atMost(deadline).remaining());
     if (!over.passed()) {
       return FenceResult.failed(
@@ -145,7 +149,7 @@ final class DiskDevice implements FenceDevice {
             Cause.OFF_CONFIRMED,
             PowerState.UNKNOWN,
             "reset by its watchdog: the fence message has been in the node's disk slot for "
-                + seconds(sent.obeyedWithin().plus(margin))
+                + seconds(sent.resetWithin())
                 + " s")
         : FenceResult.failed(Cause.FAILED, "the fence message was overwritten");
   }
@@ -163,13 +167,18 @@ final class DiskDevice implements FenceDevice {
     if (disk.header().nodes().contains(self) && disk.message(self).isFor(first)) {
       throw new Refused(Cause.CANCELLED, "this node itself is being fenced through this disk");
     }
-    Duration within = presence.watchdog().plus(disk.header().lossTimeout());
+    Duration within = resetWithin(disk, presence);
     Optional<DiskMessage> earlier = ownMessage(disk, target);
     if (earlier.filter(waits::containsKey).isEmpty() && !wanted.getAsBoolean()) {
       throw new Refused(Cause.CANCELLED, "canceled before the fence message was written");
     }
     written.set(true);
     return new Sent(earlier.isPresent() ? earlier.get() : write(disk, target), within);
+  }
+
+  private Duration resetWithin(FenceDisk disk, DiskPresence presence) {
+    Duration lastFeed = Durations.max(disk.header().lossTimeout(), lease);
+    return lastFeed.plus(presence.watchdog()).plus(margin.minus(lease));
   }
 
   private DiskMessage write(FenceDisk disk, Target target) throws IOException {
@@ -279,7 +288,7 @@ final class DiskDevice implements FenceDevice {
             + " monitors its slot with a maximum reset time of "
             + seconds(presence.watchdog())
             + " s; the node is considered fenced "
-            + seconds(presence.watchdog().plus(disk.header().lossTimeout()).plus(margin))
+            + seconds(resetWithin(disk, presence))
             + " s after the fence message");
   }
 

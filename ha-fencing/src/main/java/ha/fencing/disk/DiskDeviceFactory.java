@@ -61,7 +61,7 @@ public record DiskDeviceFactory(
     List<String> problems = in.problems();
     return problems.isEmpty()
         ? new DeviceBuild.Built(
-            new DiskDevice(runtime, definition.id(), disk, self, first, margin), List.of())
+            new DiskDevice(runtime, definition.id(), disk, self, first, margin, lease), List.of())
         : new DeviceBuild.Rejected(problems);
   }
 

@@ -88,7 +88,13 @@ final class FenceDiskTest {
 
   private FenceDevice device(NodeName self) {
     return new DiskDevice(
-        runtime(self), new DeviceId("shared"), path, self, new Incarnation(3), MARGIN);
+        runtime(self),
+        new DeviceId("shared"),
+        path,
+        self,
+        new Incarnation(3),
+        MARGIN,
+        Duration.ZERO);
   }
 
   private DiskSlotPoller bobWatches() {
@@ -134,6 +140,27 @@ final class FenceDiskTest {
       assertThat(device.status(new Target(BOB, new Incarnation(8)), Deadline.after(LONG)).off())
           .isFalse();
     }
+  }
+
+  @Test
+  void theLeaseAndTheLossTimeoutOverlap() {
+    try (DiskSlotPoller _ = bobWatches()) {
+      assertThat(waitWith(2, 5)).contains("considered fenced 7 s after");
+      assertThat(waitWith(4, 5)).contains("considered fenced 6 s after");
+    }
+  }
+
+  private String waitWith(int leaseSeconds, int marginSeconds) {
+    return new DiskDevice(
+            runtime(ALICE),
+            new DeviceId("shared"),
+            path,
+            ALICE,
+            new Incarnation(3),
+            Duration.ofSeconds(marginSeconds),
+            Duration.ofSeconds(leaseSeconds))
+        .monitor(TARGET, Deadline.after(LONG))
+        .detail();
   }
 
   @Test
@@ -363,7 +390,8 @@ final class FenceDiskTest {
   }
 
   private FenceDevice deviceOn(DiskRuntime runtime) {
-    return new DiskDevice(runtime, new DeviceId("shared"), path, ALICE, new Incarnation(3), MARGIN);
+    return new DiskDevice(
+        runtime, new DeviceId("shared"), path, ALICE, new Incarnation(3), MARGIN, Duration.ZERO);
   }
 
   /** A real file whose writes fail. */
