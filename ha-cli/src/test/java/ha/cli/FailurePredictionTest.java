@@ -265,7 +265,11 @@ class FailurePredictionTest extends CommandTest {
     expect("mains", ALICE, FAILOVER, UNAFFECTED);
     expect("witness", CAROL, UNAFFECTED, UNAFFECTED);
     armed = false;
+    expect("mains", ALICE, WATCHDOG_UNARMED, UNAFFECTED);
+    String unpromoted = secondary;
+    secondary = primary;
     expect("mains", ALICE, WATCHDOG_UNARMED, FROZEN);
+    secondary = unpromoted;
     expect("server", ALICE, FAILOVER, UNAFFECTED);
     witness = Optional.of(Standing.LOST);
     expect("server", BOB, QUORUM_LOST, QUORUM_LOST);

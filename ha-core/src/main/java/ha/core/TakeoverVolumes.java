@@ -1,35 +1,33 @@
 package ha.core;
 
 import ha.api.Replica;
+import ha.core.api.replica.SolePrimaries;
 import ha.core.controller.Controller;
 import ha.membership.agreement.TakeoverPolicy;
 import ha.membership.ledger.LogEntry;
 import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
-import ha.model.definition.DrbdVolumes;
-import ha.model.definition.MigrationVolumes;
-import ha.model.definition.OptionNames;
 import ha.model.definition.PairTopology.Fallback;
-import ha.model.definition.ResourceDefinition;
 import ha.model.definition.TakeoverWindow;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
-import ha.model.vm.VmOperation;
+import ha.model.ledger.Position;
 import ha.model.volume.ManagedVolume;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Derives from the log which volumes a node may write alone (ADR 11). The last committed state is
- * on both disks, but a node may not know which state that is. Each node therefore assumes the worst
- * of all states between its commit index and the end of its log.
+ * Derives from the log which volumes a node may write alone (ADR 11 and 16). The last committed
+ * state is on both disks, but a node may not know which state that is. Each node therefore assumes
+ * the worst of all states between its commit index and the end of its log.
  */
 public record TakeoverVolumes(
     NodeName self, Controller controller, Function<String, Optional<Definitions>> reader)
@@ -58,6 +56,28 @@ public record TakeoverVolumes(
             new SoleWrites(
                 Durations.min(a.window(), b.window()),
                 Stream.concat(a.volumes().stream(), b.volumes().stream()).distinct().toList()));
+  }
+
+  @Override
+  public List<List<ResourceId>> secondaries(
+      NodeName node, Position committed, List<LogEntry> pending) {
+    List<List<ResourceId>> states =
+        evaluate(
+            pending,
+            (record, definitions) ->
+                definitions
+                    .filter(_ -> hasReplicas(node, record))
+                    .map(d -> new SolePrimaries(record, d).secondariesOn(node))
+                    .orElse(List.of()));
+    if (!controller.record().position().equals(committed)) {
+      states.add(List.of()); // This step has fetched a snapshot.
+    }
+    return states;
+  }
+
+  private static boolean hasReplicas(NodeName node, ClusterRecord record) {
+    return record.attributes().getOrDefault(node, Collections.emptySortedMap()).keySet().stream()
+        .anyMatch(name -> name.startsWith(Replica.PREFIX));
   }
 
   @Override
@@ -94,67 +114,37 @@ public record TakeoverVolumes(
 
   private List<Optional<SoleWrites>> inEachState(
       NodeName node, List<LogEntry> pending, Fallback tolerated) {
+    boolean applies =
+        controller.definitions().flatMap(d -> TakeoverWindow.of(d, tolerated)).isPresent()
+            || pending.stream().anyMatch(e -> e.entry() instanceof LedgerEntry.DefinitionsApplied);
+    return evaluate(
+        applies ? pending : List.of(),
+        (record, definitions) -> writes(node, record, definitions, tolerated));
+  }
+
+  /** The result for the committed state, and for the state after each pending entry. */
+  private <T> List<T> evaluate(
+      List<LogEntry> pending, BiFunction<ClusterRecord, Optional<Definitions>, T> question) {
     ClusterRecord record = controller.record();
     Optional<Definitions> definitions = controller.definitions();
-    List<Optional<SoleWrites>> states = new ArrayList<>();
-    states.add(writes(node, record, definitions, tolerated));
-    if (definitions.flatMap(d -> TakeoverWindow.of(d, tolerated)).isEmpty()
-        && pending.stream().noneMatch(e -> e.entry() instanceof LedgerEntry.DefinitionsApplied)) {
-      return states;
-    }
+    List<T> results = new ArrayList<>();
+    results.add(question.apply(record, definitions));
     for (LogEntry next : pending) {
       record = record.apply(next.position(), next.entry());
       if (next.entry() instanceof LedgerEntry.DefinitionsApplied) {
         definitions = record.revision().orElseThrow().definitions(reader);
       }
-      states.add(writes(node, record, definitions, tolerated));
+      results.add(question.apply(record, definitions));
     }
-    return states;
+    return results;
   }
 
   private static Optional<SoleWrites> writes(
       NodeName node, ClusterRecord record, Optional<Definitions> definitions, Fallback tolerated) {
     return definitions
         .flatMap(d ->
-            TakeoverWindow.of(d, tolerated).map(w -> new SoleWrites(w, volumes(node, record, d))))
+            TakeoverWindow.of(d, tolerated)
+                .map(w -> new SoleWrites(w, new SolePrimaries(record, d).on(node))))
         .filter(writes -> !writes.volumes().isEmpty());
-  }
-
-  private static List<ResourceId> volumes(
-      NodeName node, ClusterRecord record, Definitions definitions) {
-    Map<ResourceId, ResourceId> vms = MigrationVolumes.of(definitions);
-    List<ResourceId> volumes = new ArrayList<>();
-    for (ResourceDefinition resource : definitions.resources().values()) {
-      if (resource instanceof ResourceDefinition.Clone clone
-          && clone.child() instanceof ResourceDefinition.Primitive volume
-          && DrbdVolumes.isOne(volume)
-          && AttributeSet.first(clone.options(), OptionNames.Resource.PROMOTED_MAX)
-              .orElse("1")
-              .equals("1")
-          && isOnlyPrimary(node, volume.id(), record)
-          && Optional.ofNullable(vms.get(volume.id()))
-              .flatMap(record::operation)
-              .filter(VmOperation.VmMigration.class::isInstance)
-              .isEmpty()) {
-        volumes.add(volume.id());
-      }
-    }
-    return volumes;
-  }
-
-  private static boolean isOnlyPrimary(NodeName node, ResourceId volume, ClusterRecord record) {
-    List<Replica> primaries =
-        record.attributes().keySet().stream()
-            .flatMap(host -> Replica.of(record.attributes(), volume, host).stream())
-            .filter(Replica::isPrimary)
-            .toList();
-    if (primaries.size() != 1 || !primaries.getFirst().node().equals(node)) {
-      return false;
-    }
-    List<Replica.Peer> peers = primaries.getFirst().peers();
-    return peers.size() == 1
-        && !peers.getFirst().role().equals("Primary")
-        && !record.outdatedReplicas(volume).containsKey(node)
-        && !record.hasLostWrites(volume);
   }
 }

@@ -148,6 +148,25 @@ final class TakeoverVolumesTest {
   }
 
   @Test
+  void aSecondaryIsListedForEachStateThatMayBeCommitted() {
+    TakeoverVolumes volumes = committed(role(BOB, "Secondary"));
+    Position commit = volumes.controller().record().position();
+    assertThat(volumes.secondaries(BOB, commit, pending(role(BOB, "Primary"))))
+        .containsExactly(List.of(DISK), List.of());
+    assertThat(volumes.secondaries(ALICE, commit, List.of())).containsExactly(List.of());
+    assertThat(volumes.secondaries(BOB, new Position(new Term(2), 8), List.of()))
+        .as("a snapshot that is not applied yet")
+        .contains(List.of());
+  }
+
+  @Test
+  void aReplicaThatHasNotBeenProbedIsNoSecondary() {
+    TakeoverVolumes volumes = committed();
+    assertThat(volumes.secondaries(BOB, volumes.controller().record().position(), List.of()))
+        .containsExactly(List.of());
+  }
+
+  @Test
   void theRightOverAnIdlePeerDoesNotExpire() {
     assertThat(committed().ofPeer(BOB, List.of(), Fallback.NONE)).isEmpty();
   }

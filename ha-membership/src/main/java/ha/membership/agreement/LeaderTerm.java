@@ -352,7 +352,13 @@ final class LeaderTerm {
     state.slowWitnesses.startWaiting();
     List<LedgerEntry> entries = TermOpening.entries(state, membership, term, members, promises);
     entries.replaceAll(state.annotation);
+    LostReplicas replicas = new LostReplicas(state);
+    entries.replaceAll(replicas::withSecondaries);
     List<LedgerEntry> marks = state.takeover.marks(promises);
+    state
+        .witness
+        .peerInDoubt(membership, members, promises)
+        .ifPresent(peer -> marks.addAll(replicas.ownMarks(peer)));
     entries.addAll(marks);
     state.log.append(term, entries);
     // The term renews the right to take over, so it must not open without the marks.

@@ -132,16 +132,30 @@ public sealed interface LedgerEntry {
    *
    * @param how a human-readable reason
    * @param loss absent in entries of older versions
+   * @param secondaries the volumes whose Primary need not wait for the fence of this node
    */
   record NodeLost(
       Instant at,
       NodeName node,
       Incarnation incarnation,
       String how,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<NodeLoss> loss)
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<NodeLoss> loss,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<ResourceId>> secondaries)
       implements LedgerEntry {
+    /** An older daemon would promote its replica after a restart of the witness. */
+    public static final int SECONDARIES_FORMAT = 11;
+
     public NodeLost(Instant at, NodeName node, Incarnation incarnation, String how) {
       this(at, node, incarnation, how, Optional.empty());
+    }
+
+    public NodeLost(
+        Instant at, NodeName node, Incarnation incarnation, String how, Optional<NodeLoss> loss) {
+      this(at, node, incarnation, how, loss, Optional.empty());
+    }
+
+    public NodeLost withSecondaries(List<ResourceId> volumes) {
+      return new NodeLost(at, node, incarnation, how, loss, Optional.of(List.copyOf(volumes)));
     }
 
     /** The best estimate of when the node stopped working. */

@@ -18,7 +18,8 @@ import java.util.TreeSet;
  * @param standing one of MEMBER, LEFT, LOST, FENCED, UNSEEN
  * @param since when it entered that state
  * @param keeps the resources that keep running there after it has left
- * @param secondaries the volumes in {@code keeps} whose replica was Secondary when the node left
+ * @param secondaries the volumes in {@code keeps} whose replica was Secondary when the node left;
+ *     for a lost node, see {@link LedgerEntry.NodeLost}
  * @param resetWithin the maximum time from the loss of its lease to the watchdog reset, if it has
  *     active resources; empty without a watchdog
  */

@@ -235,6 +235,8 @@ final class RecordUpdate {
 
   private void nodeLost(LedgerEntry.NodeLost e) {
     nodeIs(e.node(), e.incarnation(), Standing.LOST, e.at(), e.how());
+    ifSameIncarnation(
+        e.node(), e.incarnation(), fact -> fact.keeping(fact.keeps(), e.secondaries()));
     losses = appended(losses, e, FENCES_KEPT);
   }
 

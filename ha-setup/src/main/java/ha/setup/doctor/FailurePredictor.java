@@ -135,6 +135,9 @@ public final class FailurePredictor {
     if (fencing == MAINTENANCE || fencing == FENCING_DISABLED) {
       return fencing;
     }
+    if (!facts.isOneOfTwo(node) && !facts.isUpgrading() && !obstacles.hasTwoPrimaries()) {
+      return UNAFFECTED; // The majority commits the outdated mark.
+    }
     boolean windowApplies =
         TakeoverWindow.applies(facts.definitions(), facts.toleratedFallback())
             && !obstacles.hasTwoPrimaries();

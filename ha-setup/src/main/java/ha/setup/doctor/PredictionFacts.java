@@ -134,6 +134,10 @@ public record PredictionFacts(
         .findFirst();
   }
 
+  boolean isOneOfTwo(NodeName node) {
+    return voters().otherOfTwo(node).isPresent();
+  }
+
   private Electorate voters() {
     return Electorate.of(definitions).voting(isTieBreakerSuspended());
   }

@@ -14,22 +14,23 @@ import ha.model.definition.Definitions;
 import ha.model.ledger.NodeFact;
 import ha.model.message.Fix;
 import ha.model.plan.FencingProblems;
+import ha.model.snapshot.Standing;
 
 /**
  * Decides whether a Primary may continue without the replica of a node whose daemon is stopped
- * (safety rule S11).
+ * (safety rule S11), or that is lost and not fenced yet (ADR 16).
  *
  * <p>DRBD refuses to promote a Secondary while it is connected to a Primary. After the connection
- * is lost, a promotion needs the fence-peer handler, and therefore a daemon. A daemon that returns
- * finds the outdated mark, which is committed before the Primary continues.
+ * is lost, a promotion needs the fence-peer handler, and therefore a daemon with quorum. A daemon
+ * that returns finds the outdated mark, which is committed before the Primary continues.
  *
  * @param caller the node whose replica has lost its connection
  */
 record AbsentReplicas(ApiView view, Definitions definitions, NodeName caller) {
-  /** Whether the peer's daemon is stopped, and its replica cannot accept writes. */
+  /** Whether the peer is lost or its daemon is stopped, and its replica cannot accept writes. */
   boolean isSecondary(ResourceId volume, NodeName peer) {
     NodeFact fact = view.record().node(peer);
-    return DaemonAbsence.is(fact)
+    return (DaemonAbsence.is(fact) || fact.standing() == Standing.LOST)
         && fact.keepsSecondary(volume)
         && !view.reports().containsKey(peer)
         && isPrimary(volume);

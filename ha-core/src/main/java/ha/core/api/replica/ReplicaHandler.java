@@ -396,10 +396,11 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     if (!effective) {
       return wait(epoch, "the replica on " + peer + " is no longer marked as outdated");
     }
+    if (absent().isSecondary(resource, peer)) {
+      return new FencePeerAnswer(Word.OUTDATED, epoch, "the replica on " + peer + " is outdated");
+    }
     if (DaemonAbsence.is(situation.record().node(peer))) {
-      return absent().isSecondary(resource, peer)
-          ? new FencePeerAnswer(Word.OUTDATED, epoch, "the replica on " + peer + " is outdated")
-          : wait(epoch, peer + " left the cluster, but its resources are still running");
+      return wait(epoch, peer + " left the cluster, but its resources are still running");
     }
     return switch (situation.standing(peer)) {
       case FENCED, LEFT -> new FencePeerAnswer(Word.OFF, epoch, peer + " is off");

@@ -1,6 +1,7 @@
 package ha.core.api.whatif;
 
 import ha.api.Replica;
+import ha.core.api.replica.SolePrimaries;
 import ha.core.api.view.ApiView;
 import ha.core.api.view.InstanceStates;
 import ha.core.controller.state.HostProblem;
@@ -11,13 +12,16 @@ import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
 import ha.model.definition.DrbdVolumes;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.LedgerEntry;
 import ha.model.volume.DrbdToolFault;
 import ha.model.yaml.check.ResourceDependencies;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,11 +36,12 @@ public final class PredictedFreezes {
       SurvivingNodes survivors, ApiView view, Definitions definitions) {
     SortedMap<ResourceId, String> frozen = new TreeMap<>();
     var dependencies = new ResourceDependencies(definitions);
+    Set<ResourceId> resuming = resumingWithoutFence(survivors, view, definitions);
     for (Primitive volume : definitions.primitives()) {
       if (DrbdVolumes.isOne(volume)) {
         for (NodeName node : view.reports().keySet()) {
           if (!survivors.dead().contains(node)) {
-            cause(volume.id(), node, survivors, view)
+            cause(volume.id(), node, survivors, view, !resuming.contains(volume.id()))
                 .ifPresent(cause ->
                     users(volume.id(), node, view, definitions, dependencies)
                         .forEach(user -> frozen.putIfAbsent(user, cause)));
@@ -47,8 +52,25 @@ public final class PredictedFreezes {
     return frozen;
   }
 
+  private static Set<ResourceId> resumingWithoutFence(
+      SurvivingNodes survivors, ApiView view, Definitions definitions) {
+    if (survivors.ofTwo()
+        || survivors.unfenced().isEmpty()
+        || view.format() < LedgerEntry.NodeLost.SECONDARIES_FORMAT) {
+      return Set.of();
+    }
+    var primaries = new SolePrimaries(view.record(), definitions);
+    return survivors.dead().stream()
+        .flatMap(dead -> primaries.secondariesOn(dead).stream())
+        .collect(Collectors.toSet());
+  }
+
   private static Optional<String> cause(
-      ResourceId volume, NodeName node, SurvivingNodes survivors, ApiView view) {
+      ResourceId volume,
+      NodeName node,
+      SurvivingNodes survivors,
+      ApiView view,
+      boolean needsFence) {
     var attributes = view.record().attributes();
     Replica own = Replica.of(attributes, volume, node).filter(Replica::isPrimary).orElse(null);
     List<NodeName> lostPeers =
@@ -66,6 +88,7 @@ public final class PredictedFreezes {
     return lostPeers.stream()
         .flatMap(dead -> Stream.ofNullable(survivors.unfenced().get(dead)))
         .findFirst()
+        .filter(_ -> needsFence)
         .or(() -> survivors.noQuorum().map(why -> "no quorum: " + why))
         .or(() ->
             handlerFault(volume, node, view)

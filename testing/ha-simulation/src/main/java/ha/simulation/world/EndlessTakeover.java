@@ -5,6 +5,7 @@ import ha.membership.ledger.LogEntry;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.PairTopology.Fallback;
+import ha.model.ledger.Position;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,6 +19,12 @@ record EndlessTakeover(TakeoverPolicy sound) implements TakeoverPolicy {
   @Override
   public Optional<SoleWrites> ofPeer(NodeName peer, List<LogEntry> pending, Fallback tolerated) {
     return Optional.empty();
+  }
+
+  @Override
+  public List<List<ResourceId>> secondaries(
+      NodeName node, Position committed, List<LogEntry> pending) {
+    return sound.secondaries(node, committed, pending);
   }
 
   @Override
