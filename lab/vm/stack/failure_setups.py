@@ -1,4 +1,4 @@
-"""Creates the clusters of the scenario single-failures: pairs with several kinds of fencing and storage, and Pacemaker."""
+"""Creates the clusters of the scenario single-failures: pairs with several kinds of fencing and storage."""
 
 import shutil
 
