@@ -108,6 +108,10 @@ final class RandomSite {
                         && l.second().equals(b.name)));
     if (!contradicts && !(kind.equals("order") && b.on != null)) {
       site.links.add(new Link(kind, a.name, b.name, score));
+      // Two rules can also join VMs that must run apart.
+      if (kind.equals("together") && site.read().definitions().isEmpty()) {
+        site.links.removeLast();
+      }
     }
   }
 }

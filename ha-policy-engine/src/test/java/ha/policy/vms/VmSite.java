@@ -17,6 +17,7 @@ import ha.model.snapshot.Snapshot;
 import ha.model.snapshot.Standing;
 import ha.model.vm.HostReport;
 import ha.model.vm.VmOperation;
+import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import ha.policy.Scheduler;
 import ha.policy.scenario.World;
@@ -174,8 +175,12 @@ final class VmSite {
   }
 
   /** The configuration with the constraints and options that a leader would add. */
+  ReadResult read() {
+    return new YamlReader().read("site.yaml", yaml().getBytes(StandardCharsets.UTF_8));
+  }
+
   Definitions definitions() {
-    var read = new YamlReader().read("site.yaml", yaml().getBytes(StandardCharsets.UTF_8));
+    var read = read();
     Definitions file =
         read.definitions().orElseThrow(() -> new AssertionError(read + "\n" + yaml()));
     List<Constraint> all = new ArrayList<>(file.constraints());
