@@ -2,6 +2,7 @@ package ha.core;
 
 import ha.api.ApiError;
 import ha.api.Endpoint;
+import ha.api.Endpoints;
 import ha.api.RequestError;
 import ha.core.api.AccessControl;
 import ha.core.api.Routes;
@@ -74,7 +75,11 @@ final class OpenCalls {
 
   /** A call forwarded to the leader, or to the node that it concerns. */
   private record Forwarded(
-      NodeName on, boolean asLeader, boolean changes, boolean leaderLost, MonoTime until) {}
+      NodeName on,
+      boolean asLeader,
+      boolean awaitsLateAnswer,
+      boolean leaderLost,
+      MonoTime until) {}
 
   /** Registers a call that this node answers, and returns its number for the handler. */
   long register(Origin origin) {
@@ -85,10 +90,16 @@ final class OpenCalls {
 
   /** Forwards a local call to the leader or to the node that it concerns. */
   void forward(CoreEffect.ForwardCall call, boolean asLeader, MonoTime now, List<CoreEffect> out) {
-    boolean changes = !call.call().method().equals(Endpoint.Method.GET.name());
+    // The fence handler repeats its request anyway, and a guest waits for it.
+    boolean awaitsLateAnswer =
+        call.call()
+            .endpoint()
+            .filter(to -> to.method() == Endpoint.Method.POST && !to.equals(Endpoints.FENCE_PEER))
+            .isPresent();
+
     forwarded.put(
         call.number(),
-        new Forwarded(call.to(), asLeader, changes, false, now.plus(FORWARD_TIMEOUT)));
+        new Forwarded(call.to(), asLeader, awaitsLateAnswer, false, now.plus(FORWARD_TIMEOUT)));
     out.add(call);
   }
 
@@ -116,9 +127,10 @@ final class OpenCalls {
   void leaderChanged(Optional<NodeName> leader, List<CoreEffect> out) {
     forwarded.replaceAll((_, call) ->
         call.asLeader() && !call.leaderLost() && !leader.equals(Optional.of(call.on()))
-            ? new Forwarded(call.on(), true, call.changes(), true, lastTick.plus(LATE_ANSWER_GRACE))
+            ? new Forwarded(
+                call.on(), true, call.awaitsLateAnswer(), true, lastTick.plus(LATE_ANSWER_GRACE))
             : call);
-    end(call -> call.leaderLost() && !call.changes(), out);
+    end(call -> call.leaderLost() && !call.awaitsLateAnswer(), out);
   }
 
   /** Times out forwarded calls, because messages between nodes can be lost. */

@@ -56,6 +56,13 @@ final class OpenCallsTest {
     assertThat(statuses()).containsExactly(503);
   }
 
+  /** DRBD holds the writes back until its handler has asked the new leader. */
+  @Test
+  void theFenceHandlerCanRetryImmediately() {
+    forwardAndLoseTheLeader(Endpoints.FENCE_PEER);
+    assertThat(statuses()).containsExactly(503);
+  }
+
   @Test
   void aQueryFailsImmediately() {
     forwardAndLoseTheLeader(Endpoints.STATUS);
