@@ -8,6 +8,10 @@ public interface RestartPolicy {
   /** Whether any node of this cluster could get a grace period, wherever its resources run. */
   boolean isPossible();
 
-  /** The grace period of the node; zero for none. */
-  Duration period(NodeName node);
+  /**
+   * The grace period of the node; zero for none.
+   *
+   * @param mayFenceBack behind a firewall, the node would use the time to fence this one
+   */
+  Duration period(NodeName node, boolean mayFenceBack);
 }

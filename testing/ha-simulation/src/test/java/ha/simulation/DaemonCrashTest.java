@@ -158,6 +158,41 @@ final class DaemonCrashTest {
     assertThat(scene.survivesCrash(scene.bob)).isFalse();
   }
 
+  /** Its fence would pause the VM, and leave it with one replica. */
+  @ParameterizedTest
+  @EnumSource(names = {"WITNESS", "WITNESS_WITHOUT_BMCS"})
+  void aNodeWithTheSecondReplicaIsNotFenced(AddedDevice added) {
+    try (var pair = new ServerPair(added, 1)) {
+      pair.idle.killDaemon(RESTART);
+      pair.pass(40);
+      assertThat(pair.world.fences()).isZero();
+      pair.awaitHealth();
+    }
+  }
+
+  @ParameterizedTest(name = "{0}: the active server is rejected: {1}, the idle one: {2}")
+  @CsvSource({
+    "NONE, true, true",
+    "NONE, true, false",
+    "WITNESS, true, true",
+    "WITNESS, true, false",
+    "WITNESS, false, true"
+  })
+  void theServerWithTheVmSurvivesARejectingFirewall(
+      AddedDevice added, boolean active, boolean idle) {
+    try (var pair = new ServerPair(added, 1)) {
+      pair.cut(pair.active, pair.idle);
+      if (active) {
+        pair.world.network().reject(pair.active, pair.idle);
+      }
+      if (idle) {
+        pair.world.network().reject(pair.idle, pair.active);
+      }
+      pair.pass(60);
+      pair.assertNeverStopped();
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"PAIR", "WITNESS"})
   void aPowerLossEndsTheWait(CrashShape shape) {
