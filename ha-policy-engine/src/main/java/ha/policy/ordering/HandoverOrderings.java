@@ -29,7 +29,7 @@ public final class HandoverOrderings {
     }
   }
 
-  private static boolean takesDown(Action action) {
+  static boolean takesDown(Action action) {
     return action.required
         && (action.operation.equals("stop") || action.operation.equals("demote"));
   }

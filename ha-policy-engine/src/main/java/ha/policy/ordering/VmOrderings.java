@@ -78,11 +78,16 @@ public final class VmOrderings {
   public static VmHints impossibleSteps(ActionGraph graph) {
     VmSteps vms = graph.places.vmSteps();
     Set<ResourceId> cold = new HashSet<>();
+    Set<ResourceId> postponed = new HashSet<>();
     Set<ResourceId> stuck = new HashSet<>();
     Set<ResourceId> unstartable = new HashSet<>();
     for (VmStep step : vms.steps()) {
       if (step.step() == Step.MIGRATE && !anyPlanned(graph.actions(step.vm(), "migrate_from"))) {
         cold.add(step.vm().id);
+        if (restartsReplicaOnTarget(graph, step)) {
+          postponed.add(step.vm().id);
+        }
+
       } else if (step.step() == Step.START
           && vms.contested()
           && !anyPlanned(graph.actions(step.vm(), "start"))) {
@@ -95,7 +100,16 @@ public final class VmOrderings {
         stuck.add(other.vm().id);
       }
     }
-    return new VmHints(cold, stuck, unstartable);
+
+    return new VmHints(cold, postponed, stuck, unstartable);
+  }
+
+  private static boolean restartsReplicaOnTarget(ActionGraph graph, VmStep step) {
+    return step.volumes().stream()
+        .flatMap(volume -> volume.primitives().stream())
+        .flatMap(replica -> graph.actions(replica).stream())
+        .filter(action -> action.node == graph.assigned(step.vm()))
+        .anyMatch(HandoverOrderings::takesDown);
   }
 
   private static boolean anyPlanned(List<Action> actions) {

@@ -127,8 +127,9 @@ final class VmChoices {
     boolean resident = isResident();
     choices.add(resident && home != null ? on(home, Step.STAY, Claim.RESIDENT, home) : off(home));
     List<Node> nodes = places.facts.nodes.stream().filter(this::isCandidate).toList();
+    boolean mayRestart = !hints.postponed().contains(vm.id);
     for (Node node : nodes) {
-      boolean moves = !resident || isPreferred.test(node) || (yields && isLive());
+      boolean moves = !resident || (mayRestart && isPreferred.test(node)) || (yields && isLive());
       if (state.runs() && node != home && moves && (!resident || vm.pendingStart == null)) {
         Claim claim = resident ? Claim.RESIDENT : Claim.EVICTED;
         choices.add(on(node, isLive() ? Step.MIGRATE : Step.START, claim, home));

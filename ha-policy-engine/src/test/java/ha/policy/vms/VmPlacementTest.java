@@ -352,6 +352,19 @@ final class VmPlacementTest {
   }
 
   @Test
+  void aPreferenceWaitsForAReplicaThatMustRestart() {
+    site.vm("web", 2).on("alice").prefers.put("bob", 200);
+    World world = site.world();
+    world.done(
+        BOB, new ResourceId("web-disk"), AgentRef.builtIn("drbd"), "promote", Duration.ZERO, 1);
+
+    Plan recovery = plan(world);
+    assertThat(site.changes(recovery)).isEmpty();
+    world.carryOut(recovery);
+    assertThat(site.changes(plan(world))).containsExactly("web MIGRATE bob");
+  }
+
+  @Test
   void aRuleBetweenVolumesStillSeparatesTheirVms() {
     site.vm("web", 2).on("alice");
     site.vm("db", 2).on("alice");
