@@ -311,6 +311,9 @@ class FailurePredictionTest extends CommandTest {
     primary = primary.replace("disk=UpToDate", "disk=Diskless");
     expect("server", BOB, REPLICA_NOT_IN_SYNC, REPLICA_NOT_IN_SYNC);
     expect("link 1", BOB, REPLICATION_STOPS, REPLICA_NOT_IN_SYNC);
+    expect("daemon", BOB, DAEMON_RESTARTS, REPLICA_NOT_IN_SYNC);
+    addWitness();
+    expect("daemon", BOB, DAEMON_RESTARTS, UNAFFECTED);
   }
 
   @Test

@@ -135,7 +135,7 @@ public final class FailurePredictor {
     if (fencing == MAINTENANCE || fencing == FENCING_DISABLED) {
       return fencing;
     }
-    if (!facts.isOneOfTwo(node) && !facts.isUpgrading() && !obstacles.hasTwoPrimaries()) {
+    if (!facts.isPair(node) && !facts.isUpgrading() && !obstacles.hasTwoPrimaries()) {
       return UNAFFECTED; // The majority commits the outdated mark.
     }
     boolean windowApplies =
@@ -186,9 +186,9 @@ public final class FailurePredictor {
       return result(part, all, all);
     }
     if (restarts && !RestartGraceSettings.of(facts.definitions()).period().isZero()) {
-      // An idle node gets no grace period, so its disks become unavailable.
-      return result(
-          part, facts.isUpgrading() ? UPGRADE_INCOMPLETE : DAEMON_RESTARTS, obstacles.otherData());
+      // One of two nodes gets no grace period while it is idle, so its disks become unavailable.
+      OutcomeCause others = facts.isPair(node) ? obstacles.otherData() : UNAFFECTED;
+      return result(part, facts.isUpgrading() ? UPGRADE_INCOMPLETE : DAEMON_RESTARTS, others);
     }
     if (obstacles.fencing(true) != UNAFFECTED) {
       return result(part, RESTART_RACE, UNAFFECTED);

@@ -134,10 +134,6 @@ public record PredictionFacts(
         .findFirst();
   }
 
-  boolean isOneOfTwo(NodeName node) {
-    return voters().otherOfTwo(node).isPresent();
-  }
-
   private Electorate voters() {
     return Electorate.of(definitions).voting(isTieBreakerSuspended());
   }
