@@ -51,6 +51,10 @@ alice-outlet: {agent: ipmi, address: 10.0.8.1, user: ha, password-file: secrets/
     this.devices = withBmcs.devices;
   }
 
+  boolean hasBmcs() {
+    return hasBmcs;
+  }
+
   boolean isWitness() {
     return !node.isEmpty();
   }

@@ -11,7 +11,6 @@ import java.util.Optional;
  * @param nodes the number of nodes; 0 means random
  * @param witness the last of three nodes is a witness
  * @param variants run each broken variant until it is detected
- * @param rough simulate hours on unreliable hosts, where no node should be fenced
  * @param shrink whether to minimize the fault schedule of a violation
  */
 record Arguments(
@@ -24,13 +23,24 @@ record Arguments(
     RunKind kind,
     Variant variant,
     boolean variants,
-    boolean rough,
-    boolean compare,
-    boolean year,
-    boolean commands,
+    Generator generator,
     int threads,
     boolean shrink,
     boolean keepGoing) {
+  /** What a seed generates. Each but the first has an option of the same name. */
+  enum Generator {
+    FAULTS,
+    ROUGH,
+    COMPARE,
+    PAUSES,
+    YEAR,
+    COMMANDS;
+
+    boolean canShrink() {
+      return this == FAULTS || this == COMMANDS;
+    }
+  }
+
   static final String USAGE =
       """
       Usage: simulate [--seeds N] [--from SEED] [--nodes 2..32 | --witness] [--threads N]
@@ -40,6 +50,7 @@ record Arguments(
              simulate --setups [--seeds N] [--from SEED] [--seed SEED [--trace]]
              simulate --variants [--seeds N]
              simulate --compare [--seeds N] [--from SEED] [--seed SEED [--trace]]
+                          simulate --pauses [--seeds N] [--from SEED] [--seed SEED [--trace]]
              simulate --year [--seeds N] [--from SEED] [--seed SEED]
              simulate --commands [--seeds N] [--from SEED] [--seed SEED] [--no-shrink]
              simulate --rough [--seeds N] [--from SEED] [--nodes N]
@@ -60,10 +71,8 @@ record Arguments(
     RunKind kind = RunKind.SERVICES;
     Variant variant = Variant.SOUND;
     boolean variants = false;
-    boolean rough = false;
-    boolean compare = false;
-    boolean year = false;
-    boolean commands = false;
+    Generator generator = Generator.FAULTS;
+
     int threads = 2;
     boolean shrink = true;
     boolean keepGoing = false;
@@ -76,10 +85,11 @@ record Arguments(
         case "--vms" -> kind = RunKind.VMS;
         case "--setups" -> kind = RunKind.SETUPS;
         case "--variants" -> variants = true;
-        case "--compare" -> compare = true;
-        case "--year" -> year = true;
-        case "--commands" -> commands = true;
-        case "--rough" -> rough = true;
+        case "--compare" -> generator = Generator.COMPARE;
+        case "--pauses" -> generator = Generator.PAUSES;
+        case "--year" -> generator = Generator.YEAR;
+        case "--commands" -> generator = Generator.COMMANDS;
+        case "--rough" -> generator = Generator.ROUGH;
         case "--no-shrink" -> shrink = false;
         case "--keep-going" -> keepGoing = true;
         case "--seeds" -> seeds = number(args, ++i, 1, Long.MAX_VALUE);
@@ -101,13 +111,14 @@ record Arguments(
         kind,
         variant,
         variants,
-        rough,
-        compare,
-        year,
-        commands,
+        generator,
         threads,
-        shrink && !compare && !year,
+        shrink && generator.canShrink(),
         keepGoing);
+  }
+
+  boolean commands() {
+    return generator == Generator.COMMANDS;
   }
 
   /** The command line that repeats one seed with a trace. */
@@ -115,9 +126,7 @@ record Arguments(
     return "simulate --seed "
         + seed
         + " --trace"
-        + (compare ? " --compare" : "")
-        + (year ? " --year" : "")
-        + (commands ? " --commands" : "")
+        + (generator == Generator.FAULTS ? "" : " --" + Spelling.of(generator))
         + (witness ? " --witness" : "")
         + (kind == RunKind.SERVICES ? "" : " --" + Spelling.of(kind))
         + (nodes > 0 ? " --nodes " + nodes : "")

@@ -42,7 +42,7 @@ final class Campaign {
       out.print(Arguments.USAGE);
       return 2;
     }
-    if (arguments.rough()) {
+    if (arguments.generator() == Arguments.Generator.ROUGH) {
       return RoughHour.table(arguments, out);
     }
     if (arguments.variants()) {
@@ -64,27 +64,29 @@ final class Campaign {
   }
 
   private static Run play(Arguments arguments, Simulation.Order order) {
-    if (arguments.commands()) {
-      return CommandRun.play(order.seed());
-    }
-    if (arguments.year()) {
-      SimulatedYear year = new SimulatedYear(order.seed());
-      Optional<Violation> violation = year.run(365, List.of(Incident.values()));
-      return new Run(
-          order.seed(),
-          2,
-          violation,
-          0,
-          0,
-          year.elapsed(),
-          Duration.ZERO,
-          year.counters(),
-          List.of(),
-          List.of());
-    }
-    return arguments.compare()
-        ? new PairComparison(order.seed(), order.variant(), order.traced()).run()
-        : new Simulation(order).run();
+    return switch (arguments.generator()) {
+      case FAULTS, ROUGH -> new Simulation(order).run();
+      case COMPARE -> new PairComparison(order.seed(), order.variant(), order.traced()).run();
+      case PAUSES -> new PauseRun(order.seed(), order.variant(), order.traced()).run();
+      case YEAR -> year(order.seed());
+      case COMMANDS -> CommandRun.play(order.seed());
+    };
+  }
+
+  private static Run year(long seed) {
+    SimulatedYear year = new SimulatedYear(seed);
+    Optional<Violation> violation = year.run(365, List.of(Incident.values()));
+    return new Run(
+        seed,
+        2,
+        violation,
+        0,
+        0,
+        year.elapsed(),
+        Duration.ZERO,
+        year.counters(),
+        List.of(),
+        List.of());
   }
 
   private static RunKind kind(Arguments arguments, Variant variant) {

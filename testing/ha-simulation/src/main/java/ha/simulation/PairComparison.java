@@ -9,7 +9,6 @@ import ha.simulation.time.Dice;
 import ha.simulation.world.Machine;
 import ha.simulation.world.MachinePower;
 import ha.simulation.world.SharedDisk.WriteFault;
-import ha.simulation.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,18 +90,7 @@ final class PairComparison {
       }
     }
     TwoServers shown = plain.pacer.isStopped() ? plain : extended;
-    World world = shown.world;
-    return new Run(
-        seed,
-        world.machines().size(),
-        shown.pacer.verdict().violation(),
-        world.trace().hash(),
-        world.timeline().sequence(),
-        world.timeline().now(),
-        Duration.ZERO,
-        world.counters(),
-        List.of(),
-        world.trace().lines());
+    return Run.of(seed, shown.world, shown.pacer.verdict());
   }
 
   private void disturbDevice() {
@@ -297,22 +285,8 @@ final class PairComparison {
 
   private void repair(TwoServers pair) {
     split = false;
-    pair.repairNetwork();
-    pair.setDeviceWorks(true);
-    pair.world.sharedDisk().heal();
-    for (Machine machine : pair.world.machines()) {
-      machine.bmc().heal();
-      machine.unfreeze();
-      machine.setDiskDelay(Duration.ZERO);
-      pair.world.observer().poweredOnByHand(machine);
-      pair.boot(machine);
-    }
-    ServiceCheck health = new ServiceCheck(pair.world);
-    for (int round = 0; round < REACTION / TOGETHER && health.whyNotWell().isPresent(); round++) {
-      pair.operators.tidyUp(pair.world.machine(round % 2));
-      pair.pass(TOGETHER);
-    }
-    pair.pacer.require(Simulation.LIVENESS, "all was repaired: " + story, health::whyNotWell);
+    pair.repairHardware();
+    pair.recover(story.toString());
   }
 
   private void pass(int seconds) {

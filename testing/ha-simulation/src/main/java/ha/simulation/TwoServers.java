@@ -23,6 +23,9 @@ import java.util.Set;
 
 /** Two simulated servers with VMs on DRBD and the default timeouts, as the guests see them. */
 class TwoServers implements AutoCloseable {
+  private static final int TIDY_ROUNDS = 18;
+  private static final int TIDY_SECONDS = 8;
+
   final World world;
   final Pacer pacer;
   final Operators operators;
@@ -161,6 +164,30 @@ class TwoServers implements AutoCloseable {
     world.volumes().forEach(SimulatedVolume::heal);
     servers().forEach(server -> reachBmcs(server, true));
     setDeviceWorks(deviceWorks);
+  }
+
+  /** Ends every fault, and powers on what is off. */
+  void repairHardware() {
+    repairNetwork();
+    setDeviceWorks(true);
+    world.sharedDisk().heal();
+    for (Machine machine : world.machines()) {
+      machine.bmc().heal();
+      machine.unfreeze();
+      machine.setDiskDelay(Duration.ZERO);
+      world.observer().poweredOnByHand(machine);
+      boot(machine);
+    }
+  }
+
+  /** The owner tidies up until the cluster is well. */
+  void recover(String story) {
+    ServiceCheck health = new ServiceCheck(world);
+    for (int round = 0; round < TIDY_ROUNDS && health.whyNotWell().isPresent(); round++) {
+      operators.tidyUp(world.machine(round % 2));
+      pass(TIDY_SECONDS);
+    }
+    pacer.require(Simulation.LIVENESS, "all was repaired: " + story, health::whyNotWell);
   }
 
   boolean reachesDevice(Machine server) {

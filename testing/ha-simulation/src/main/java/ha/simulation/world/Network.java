@@ -27,6 +27,7 @@ public final class Network {
   private final Map<Integer, Integer> rejects = new HashMap<>();
   private final Map<String, Stream> streams = new HashMap<>();
   private Predicate<ControllerMessage> lostMessages = _ -> false;
+  private Predicate<Machine> impaired = _ -> true;
   private double loss;
   private double duplication;
   private Duration slowness = Duration.ZERO;
@@ -87,6 +88,7 @@ public final class Network {
     rejects.clear();
     cuts.clear();
     lostMessages = _ -> false;
+    impaired = _ -> true;
     loss = 0;
     duplication = 0;
     slowness = Duration.ZERO;
@@ -112,16 +114,31 @@ public final class Network {
     slowness = most;
   }
 
-  private Duration delay() {
-    long most = slowness.toMillis();
+  /** Loses and delays only the packets to and from this machine, until the next repair. */
+  public void impair(Machine machine, double share, Duration mostDelay) {
+    impaired = machine::equals;
+    loss = share;
+    slowness = mostDelay;
+  }
+
+  private boolean isImpaired(Machine from, Machine to) {
+    return impaired.test(from) || impaired.test(to);
+  }
+
+  private boolean loses(Machine from, Machine to) {
+    return dice.chance(loss) && isImpaired(from, to);
+  }
+
+  private Duration delay(Machine from, Machine to) {
+    long most = isImpaired(from, to) ? slowness.toMillis() : 0;
     return dice.millis(0, 2).plus(most == 0 ? Duration.ZERO : dice.millis(0, most));
   }
 
   void beat(SimulatedDaemon from, Machine to, CoreEvent event) {
     int copies = dice.chance(duplication) ? 2 : 1;
     for (int i = 0; i < copies; i++) {
-      boolean lost = dice.chance(loss);
-      Duration delay = delay();
+      boolean lost = loses(from.machine(), to);
+      Duration delay = delay(from.machine(), to);
       if (!lost && isOpen(from.machine(), to)) {
         world.timeline().after(delay, () -> arrives(from, to, event));
       } else if (!lost && to.isPowered() && rejects.containsKey(path(from.machine(), to))) {
@@ -144,8 +161,8 @@ public final class Network {
     }
     if (to.daemon().isPresent()) {
       to.daemon().get().deliver(event);
-    } else if (isOpen(to, from.machine()) && !dice.chance(loss)) {
-      from.later(delay(), () -> gone(from, to));
+    } else if (isOpen(to, from.machine()) && !loses(to, from.machine())) {
+      from.later(delay(to, from.machine()), () -> gone(from, to));
     }
   }
 
@@ -163,7 +180,8 @@ public final class Network {
       if (other != host && isOpen(host, other) && isOpen(other, host)) {
         other
             .daemon()
-            .ifPresent(d -> d.later(dice.millis(1, 150).plus(delay()), () -> gone(d, host)));
+            .ifPresent(
+                d -> d.later(dice.millis(1, 150).plus(delay(host, other)), () -> gone(d, host)));
       }
     }
   }
@@ -190,7 +208,7 @@ public final class Network {
     stream.waiting.add(new Sent(event, world.timeline().nowNanos()));
     if (!stream.moving) {
       stream.moving = true;
-      world.timeline().after(delay(), () -> move(stream));
+      world.timeline().after(delay(from.machine(), to), () -> move(stream));
     }
   }
 
@@ -207,7 +225,7 @@ public final class Network {
         isOpen(stream.from.machine(), stream.to.machine())
             && isOpen(stream.to.machine(), stream.from.machine());
     long age = world.timeline().nowNanos() - next.atNanos();
-    if (!open || dice.chance(loss)) {
+    if (!open || loses(stream.from.machine(), stream.to.machine())) {
       if (age > GIVE_UP.toNanos()) {
         stream.waiting.clear();
       }

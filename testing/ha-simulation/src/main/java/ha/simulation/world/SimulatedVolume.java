@@ -54,6 +54,7 @@ public final class SimulatedVolume implements AutoCloseable {
   private long stallsUntilNanos;
   private long narrowSinceNanos;
   private long narrowUntilNanos;
+  private Duration lastWrite = Duration.ZERO;
 
   SimulatedVolume(
       World world, ManagedVolume volume, String user, Dice dice, VolumeObserver observer) {
@@ -131,6 +132,10 @@ public final class SimulatedVolume implements AutoCloseable {
         && on(machine).filter(server -> server.replica().hasData()).isEmpty();
   }
 
+  public Duration sinceLastWrite() {
+    return world.timeline().now().minus(lastWrite);
+  }
+
   /** Cuts only the replication link. */
   public void cut(Duration span) {
     cutUntilNanos = Math.max(cutUntilNanos, world.timeline().now().plus(span).toNanos());
@@ -194,6 +199,7 @@ public final class SimulatedVolume implements AutoCloseable {
             .ifPresent(content -> {
               observer.read(server, content, acknowledged);
               server.replica().write(++acknowledged);
+              lastWrite = world.timeline().now();
               world.counters().count(WRITES);
             });
       }
