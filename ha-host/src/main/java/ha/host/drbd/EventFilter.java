@@ -64,9 +64,6 @@ public final class EventFilter {
    * {@code Timeout}, which lasts only a moment.
    */
   public Optional<String> connectionState(String line) {
-    if (!line.contains(" connection:")) {
-      return Optional.empty();
-    }
     Map<String, String> values = Events2.values(Events2.words(line));
     return Optional.ofNullable(values.get("connection"))
         .filter(_ -> resource.equals(values.get("name")));
