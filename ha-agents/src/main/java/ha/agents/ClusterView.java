@@ -117,8 +117,8 @@ public interface ClusterView {
   }
 
   /**
-   * Whether the cluster's link to this numeric address loses packets of its full MTU. False if it
-   * is not a link of another node. Returns immediately.
+   * Whether the cluster's link to this numeric address is up, but loses packets of its full MTU.
+   * False if it is not a link of another node. Returns immediately.
    */
   default boolean dropsLargePackets(String address) {
     return false;

@@ -35,6 +35,8 @@ final class ReconnectionPolicy {
    * @param separable whether this replica can work without its peer: it has all data on a working
    *     disk, it is the one that is or may be promoted, and the peer is not a second Primary
    * @param suspended whether DRBD waits for the fence-peer handler
+   * @param dropsLargePackets false while the link is down, so a cut cable or a dead peer causes no
+   *     hold. TCP may work on a link whose probe always fails, for example with MSS clamping.
    * @param moveWanted whether the VMs should leave this node, for which they need the peer
    */
   record LinkFacts(
@@ -46,32 +48,21 @@ final class ReconnectionPolicy {
       boolean dropsLargePackets,
       boolean moveWanted) {}
 
-  /** Counts the connection losses of one kind, until a connection has lasted {@code stable}. */
-  private static final class LossSeries {
-    private final int tolerated;
-    private final Duration stable;
-    private int count;
+  /**
+   * One way in which a connection is lost.
+   *
+   * @param tolerated the number of losses in a series that cause no wait
+   * @param stable a connection that has lasted this long begins a new series
+   */
+  private record ConnectionLoss(int tolerated, Duration stable) {
+    /** The peer answers pings, but completes no write. */
+    static final ConnectionLoss TIMEOUT = new ConnectionLoss(1, Duration.ofMinutes(10));
 
-    LossSeries(int tolerated, Duration stable) {
-      this.tolerated = tolerated;
-      this.stable = stable;
-    }
-
-    /** Returns the wait after this loss. */
-    Optional<Duration> add(Duration connectedFor) {
-      count = connectedFor.compareTo(stable) < 0 ? count + 1 : 1;
-      return count <= tolerated
-          ? Optional.empty()
-          : Optional.of(WAITS.get(Math.min(count - tolerated, WAITS.size()) - 1));
-    }
+    /** A stall with a full send buffer ends this way, but so does a cable that is replaced. */
+    static final ConnectionLoss FAILURE = new ConnectionLoss(2, Duration.ofSeconds(30));
   }
 
-  /** The peer answers pings, but completes no write. */
-  private final LossSeries timeouts = new LossSeries(1, Duration.ofMinutes(10));
-
-  /** A person who replaces a cable causes these too, so only a flapping link counts. */
-  private final LossSeries failures = new LossSeries(2, Duration.ofSeconds(30));
-
+  private int losses;
   private Optional<MonoTime> connectedSince;
   private boolean awaitsProbe;
   private Optional<MonoTime> notBefore = Optional.empty();
@@ -95,18 +86,20 @@ final class ReconnectionPolicy {
       return;
     }
     switch (connection) {
-      case "Timeout" -> {
-        awaitsProbe = true;
-        lost(timeouts.add(lasted.get()), now);
-      }
-      case "NetworkFailure", "BrokenPipe" -> lost(failures.add(lasted.get()), now);
+      case "Timeout" -> lost(ConnectionLoss.TIMEOUT, lasted.get(), now);
+      case "NetworkFailure", "BrokenPipe" -> lost(ConnectionLoss.FAILURE, lasted.get(), now);
       default -> {}
     }
   }
 
-  private void lost(Optional<Duration> wait, MonoTime now) {
+  private void lost(ConnectionLoss loss, Duration lasted, MonoTime now) {
     heldSince = Optional.empty();
-    notBefore = wait.map(now::plus).or(() -> notBefore);
+    awaitsProbe = true;
+    losses = lasted.compareTo(loss.stable()) < 0 ? losses + 1 : 1;
+    int repeats = Math.min(losses - loss.tolerated(), WAITS.size());
+    if (repeats > 0) {
+      notBefore = Optional.of(now.plus(WAITS.get(repeats - 1)));
+    }
   }
 
   /** False if {@link #decide} would find no cause, whatever the facts are. */

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReconnectionPolicyTest {
   private MonoTime now = new MonoTime(0);
@@ -61,11 +63,12 @@ class ReconnectionPolicyTest {
     assertThat(after(1)).contains(REPEATED_STALLS);
   }
 
-  @Test
-  void aStallWaitsForTheProbe() {
+  @ParameterizedTest
+  @ValueSource(strings = {"Timeout", "NetworkFailure", "BrokenPipe"})
+  void aStallWaitsForTheProbe(String state) {
     narrow = true;
     assertThat(after(60)).as("a failing probe alone delays no write").isEmpty();
-    lose("Timeout", 9);
+    lose(state, 9);
     assertThat(after(0)).contains(LARGE_PACKETS_DROPPED);
     assertThat(after(86_400)).contains(LARGE_PACKETS_DROPPED);
     assertThat(policy.isHolding()).isTrue();
@@ -83,7 +86,6 @@ class ReconnectionPolicyTest {
 
   @Test
   void onlyAFlappingCableWaits() {
-    narrow = true; // TCP can work on such a link, for example with MSS clamping.
     assertThat(waits(4, "NetworkFailure", 30)).containsOnly(0);
     assertThat(waits(4, "TearDown", 1)).containsOnly(0);
     assertThat(waits(3, "NetworkFailure", 5)).containsExactly(0, 30, 120);

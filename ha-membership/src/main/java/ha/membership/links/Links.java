@@ -220,10 +220,13 @@ public final class Links implements AutoCloseable {
     paths().filter(path -> path.local.equals(own)).forEach(path -> path.setInterfaceMtu(mtu));
   }
 
-  /** Whether the link to this address of a peer loses packets that both interfaces accept. */
+  /**
+   * Whether the link to this address of a peer is up, but loses packets that both interfaces
+   * accept.
+   */
   public boolean dropsLargePackets(InetAddress peer) {
     return paths()
-        .anyMatch(path -> peer.equals(path.remote.getAddress()) && path.state.dropsLargePackets());
+        .anyMatch(path -> peer.equals(path.remote.getAddress()) && path.dropsLargePackets());
   }
 
   private Stream<PeerLink> paths() {

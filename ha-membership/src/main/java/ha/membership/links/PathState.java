@@ -165,7 +165,7 @@ final class PathState {
     return told && size.isMeasured() ? OptionalInt.of(size.passes()) : OptionalInt.empty();
   }
 
-  /** Whether the probes of full size are lost. The result is kept while the peer is silent. */
+  /** Whether the probes of full size are lost. */
   synchronized boolean dropsLargePackets() {
     return !size.isWhole();
   }

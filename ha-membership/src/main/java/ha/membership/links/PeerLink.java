@@ -159,6 +159,10 @@ final class PeerLink {
     state.reached(nowNanos);
   }
 
+  boolean dropsLargePackets() {
+    return up && state.dropsLargePackets();
+  }
+
   void setInterfaceMtu(int mtu) {
     state.setOwnInterface(Math.max(0, Math.min(mtu, MAX_PROBED_MTU) - headers()));
   }

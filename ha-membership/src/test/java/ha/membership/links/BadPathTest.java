@@ -108,6 +108,11 @@ class BadPathTest {
       assertThat(ways(b)).containsExactly(Direction.BOTH);
       assertThat(longest(b)).containsExactly(0);
 
+      toA.getFirst().cut(true);
+      await().atMost(SOON).until(() -> !a.links.dropsLargePackets(b0));
+      toA.getFirst().cut(false);
+      await().atMost(SOON).until(() -> a.links.dropsLargePackets(b0));
+
       toB.getFirst().passUpTo(Integer.MAX_VALUE);
       await().atMost(SOON).until(() -> !a.links.dropsLargePackets(b0));
     }

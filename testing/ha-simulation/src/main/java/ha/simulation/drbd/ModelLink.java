@@ -92,7 +92,8 @@ public final class ModelLink {
     stalledTicks = isClogged() ? stalledTicks + 1 : 0;
     if (stalledTicks > requestTimeoutTicks) {
       ModelReplica sender = first.sendsData() ? first : second;
-      sender.loseConnection("Timeout");
+      // With a full send buffer, DRBD's worker gives up before the request timer does.
+      sender.loseConnection(dice.chance(0.5) ? "Timeout" : "NetworkFailure");
       sender.peer().loseConnection("NetworkFailure");
     }
     if (isPassing()) {

@@ -144,7 +144,7 @@ public final class SimulatedVolume implements AutoCloseable {
   /** The replication link gets a small MTU: DRBD connects, but its writes stall. */
   public void dropLargePackets(Duration span) {
     long now = world.timeline().nowNanos();
-    if (!isProbeFailing() && now >= narrowUntilNanos) {
+    if (!wasNarrowAtLastProbe() && now >= narrowUntilNanos) {
       narrowSinceNanos = now;
     }
     narrowUntilNanos = Math.max(narrowUntilNanos, now + span.toNanos());
@@ -160,6 +160,12 @@ public final class SimulatedVolume implements AutoCloseable {
   }
 
   boolean isProbeFailing() {
+    return wasNarrowAtLastProbe()
+        && isCableWorking()
+        && servers.stream().allMatch(one -> one.isRunning() && one.machine().daemon().isPresent());
+  }
+
+  private boolean wasNarrowAtLastProbe() {
     long probed = world.timeline().nowNanos() - PROBE_DELAY.toNanos();
     return probed >= narrowSinceNanos && probed < narrowUntilNanos;
   }
