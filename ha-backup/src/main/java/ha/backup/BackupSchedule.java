@@ -54,7 +54,7 @@ public record BackupSchedule(Definitions definitions, ClusterRecord record, Cron
     boolean pruneMustWait = pruneMustWait(backups);
     if ((!exclusive.isEmpty() && !pruneMustWait)
         || (!pruneMustWait && backups.stream().anyMatch(BackupSchedule::isQueued))) {
-      return requests;
+      return List.copyOf(requests);
     }
     List<BackupStatus> statuses =
         coverage().statuses().stream().map(status -> status.asOf(now)).toList();
@@ -94,7 +94,7 @@ public record BackupSchedule(Definitions definitions, ClusterRecord record, Cron
     if (unpruned.isPresent() && backups.isEmpty()) {
       requests.add(new VolumeRequest.PruneBackups(Optional.empty(), true));
     }
-    return requests;
+    return List.copyOf(requests);
   }
 
   /**

@@ -64,6 +64,6 @@ final class CompletedFences {
     fence.repeatedAs = Optional.of(e.request());
     List<FenceProgress> progress = new ArrayList<>(List.of(fence.off));
     fence.end.ifPresent(progress::add);
-    return progress;
+    return List.copyOf(progress);
   }
 }

@@ -36,6 +36,6 @@ final class PairRules {
           "The setup gives %s only its BMC as a fence device, and no watchdog or fence disk."
               .formatted(third));
     }
-    return rules;
+    return List.copyOf(rules);
   }
 }

@@ -69,7 +69,7 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
     }
     checkNetworks(answers, problems);
     checkHypervisor(answers, ours, problems);
-    return problems;
+    return List.copyOf(problems);
   }
 
   /** A query without output is repeated on its own, to get its exit status and its error. */

@@ -83,7 +83,7 @@ final class DomainProcesses {
       // Without /proc, rely on the output of xl list alone.
       return List.of();
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** Whether the domain's xl process is running. */

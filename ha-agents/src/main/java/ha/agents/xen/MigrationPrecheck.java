@@ -31,7 +31,7 @@ record MigrationPrecheck(Hypervisor source, Hypervisor target, String host) {
         problems.add("disk " + disk + " does not exist on " + host);
       }
     }
-    return problems;
+    return List.copyOf(problems);
   }
 
   private List<String> clashes(Domain domain, DomainIdentity identity, List<Domain> there) {

@@ -91,7 +91,7 @@ public record XenDefinition(String text) implements VmDefinition {
     if (all.size() < settings.list("vif").size()) {
       all.add(defaultBridge(root));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   private static String defaultBridge(Path root) {

@@ -178,7 +178,7 @@ public final class ApiHandler {
     powerChecks
         .release(call -> !now.before(call.until()))
         .forEach(held -> enqueue(held.queued().afterPowerCheck(), situation, now, out));
-    return out;
+    return List.copyOf(out);
   }
 
   private static void answer(long number, ApiReply reply, List<ApiEffect> out) {

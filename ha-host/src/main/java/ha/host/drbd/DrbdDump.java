@@ -95,7 +95,7 @@ public record DrbdDump(String text) {
                             number,
                             minor,
                             ToolText.found(BACKING, settings).findFirst().orElse("")))));
-    return devices;
+    return List.copyOf(devices);
   }
 
   /** The path of our fence-peer handler, if it is absolute. The resource overrides "common". */

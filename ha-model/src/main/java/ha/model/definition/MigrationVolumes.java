@@ -3,6 +3,7 @@ package ha.model.definition;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Score;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public final class MigrationVolumes {
             vms.put(volume, users.first());
           }
         });
-    return vms;
+    return Collections.unmodifiableMap(vms);
   }
 
   /** The resources that must run with the promoted instance of each DRBD volume. */

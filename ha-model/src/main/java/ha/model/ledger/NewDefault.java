@@ -79,7 +79,7 @@ public record NewDefault(String key, String effect) {
               "the replicas of %s are compared every 30 days"
                   .formatted(Phrases.few(unverified, 10, ", "))));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   /** A volume that was created for a typed VM had a schedule, so its owner has removed that. */

@@ -62,6 +62,6 @@ public final class OptionalFiles {
     } catch (IOException | DirectoryIteratorException e) {
       return List.of();
     }
-    return found;
+    return List.copyOf(found);
   }
 }

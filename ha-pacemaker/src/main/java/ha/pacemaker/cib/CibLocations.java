@@ -50,7 +50,7 @@ final class CibLocations {
         break; // Pacemaker reads no further.
       }
     }
-    return locations;
+    return List.copyOf(locations);
   }
 
   private Optional<Selector> selector(XmlElement e) {

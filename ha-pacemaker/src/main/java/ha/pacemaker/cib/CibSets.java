@@ -60,7 +60,7 @@ record CibSets(CibReferences references, CibRules rules, UnaryOperator<String> a
     for (XmlElement set : written.reversed()) {
       sets.add(read(set, names));
     }
-    return sets;
+    return List.copyOf(sets);
   }
 
   /**

@@ -57,7 +57,7 @@ record ImportedSets(ImportedRules rules, CibPositions positions) {
     for (AttributeSet set : joined) {
       named.add(named(set, id + "-" + (named.size() + 1), Score.ZERO, place));
     }
-    return named;
+    return List.copyOf(named);
   }
 
   private AttributeSet named(AttributeSet set, String id, Score priority, SourcePosition place) {

@@ -60,6 +60,6 @@ public interface IncludedFiles {
         }
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 }

@@ -98,7 +98,7 @@ final class MigrationHolds {
       for (ResourceId member : set.members()) {
         if (names(member, r)) {
           before.addAll(set.sequential() ? inSet : List.of());
-          return before;
+          return List.copyOf(before);
         }
         inSet.add(member);
       }

@@ -11,6 +11,7 @@ import ha.policy.options.AttributeSets;
 import ha.policy.options.OptionValues;
 import ha.policy.options.RuleContext;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -79,7 +80,7 @@ public final class OperationOptions {
     Map<String, String> values = new TreeMap<>();
     AttributeSets.addMissing(values, own, context);
     AttributeSets.addMissing(values, defaults, context);
-    return values;
+    return Collections.unmodifiableMap(values);
   }
 
   /** The agent parameters that apply only to this operation. */

@@ -436,7 +436,7 @@ public final class Resource {
     }
     List<Resource> all = new ArrayList<>(children.size());
     addPrimitives(all);
-    return all;
+    return List.copyOf(all);
   }
 
   private void addPrimitives(List<Resource> all) {

@@ -143,7 +143,7 @@ final class VmChoices {
     if (resident && displaceable) {
       choices.add(off(home));
     }
-    return choices;
+    return List.copyOf(choices);
   }
 
   private static Choice off(@Nullable Node home) {

@@ -108,7 +108,7 @@ public record FailingStarts(Definitions definitions, Snapshot snapshot, Plan pla
         free -= needed;
       }
     }
-    return failing;
+    return List.copyOf(failing);
   }
 
   private static Optional<Long> number(List<AttributeSet> sets, String name) {

@@ -100,7 +100,7 @@ public final class FailurePredictor {
           result(FailedPart.UPLINK, obstacles.migration(network), UNAFFECTED)
               .ofCable(FailedPart.UPLINK, Optional.empty(), Optional.of(network)));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   private FailurePrediction result(FailedPart part, OutcomeCause own, OutcomeCause others) {

@@ -110,7 +110,7 @@ public final class HostComparison {
       mtu(here.name(), pair.here.asLink(i), there.name(), pair.there.asLink(i))
           .ifPresent(concerns::add);
     }
-    return concerns;
+    return List.copyOf(concerns);
   }
 
   /** True if {@code one} has a cluster state in which {@code other} is not a node. */

@@ -173,7 +173,7 @@ public final class OtherManagers {
         found.addAll(missingUnit(source, names.get(i), resources));
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private static boolean isGuarded(String unit, List<Primitive> resources) {

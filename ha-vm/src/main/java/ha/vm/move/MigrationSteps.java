@@ -142,7 +142,7 @@ public final class MigrationSteps {
       Map<ResourceId, NodeName> targets = checkedTargets();
       List<LedgerEntry> entries = new ArrayList<>(waits.migrations(targets));
       targets.keySet().forEach(moving -> entries.addAll(markSource(moving)));
-      return entries;
+      return List.copyOf(entries);
     } catch (Refusal e) {
       return skip(e.error().message());
     }

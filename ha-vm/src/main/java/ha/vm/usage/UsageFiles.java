@@ -62,7 +62,7 @@ record UsageFiles(Path directory) {
         slot(file, period, start(period, now).minus(period.step.multipliedBy(age)))
             .ifPresent(points::add);
       }
-      return points;
+      return List.copyOf(points);
     } catch (NoSuchFileException e) {
       return List.of();
     }

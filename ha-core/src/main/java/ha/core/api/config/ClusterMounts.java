@@ -38,7 +38,7 @@ public record ClusterMounts(List<MountedFileSystem> mounts, Set<ResourceId> prep
     List<Primitive> vms =
         definitions.primitives().stream().filter(p -> GuestDigest.appliesTo(p.agent())).toList();
     if (vms.isEmpty()) {
-      return Set.of();
+      return new TreeSet<>();
     }
     DiskRule rule = new DiskRule(definitions);
     return vms.stream()

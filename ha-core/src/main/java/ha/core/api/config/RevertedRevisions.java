@@ -51,7 +51,7 @@ final class RevertedRevisions {
         undone.add(finding(all.get(i)));
       }
     }
-    return undone;
+    return List.copyOf(undone);
   }
 
   /** Whether a line unique to {@code one} is in {@code there} but not in {@code here}. */

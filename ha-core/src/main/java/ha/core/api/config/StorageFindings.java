@@ -119,7 +119,7 @@ final class StorageFindings {
           .filter(disk -> !known.contains(disk.path()))
           .forEach(found::add);
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private boolean isKept(DiskLocation disk, VmDiskSource old, VmDiskSource vm) {

@@ -42,6 +42,6 @@ final class LeaderlessProblems {
       found.add(StatusProblem.of(Severity.WARNING, new QuorumProblems.BackupsNeedQuorum()));
     }
     found.replaceAll(problem -> problem.withFixes(waiting.get().fixes()));
-    return found;
+    return List.copyOf(found);
   }
 }

@@ -131,7 +131,7 @@ record JudgedVm(
                     MoveAnswers.WAIT));
           }
         });
-    return reasons;
+    return List.copyOf(reasons);
   }
 
   private boolean isOn(AffectedSide side, NodeName server, List<NodeName> targets) {

@@ -74,7 +74,7 @@ public final class MemoryForecast {
                     roomReason(off.getFirst()).orElseThrow().text()));
       }
     }
-    return warnings;
+    return List.copyOf(warnings);
   }
 
   /**

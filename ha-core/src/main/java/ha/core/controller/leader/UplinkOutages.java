@@ -41,6 +41,6 @@ final class UplinkOutages {
             changes.add(new ServiceChange.UplinkRestored(vm, now));
           }
         });
-    return changes;
+    return List.copyOf(changes);
   }
 }

@@ -50,7 +50,7 @@ record Validations(Executor executor, NodeName node) {
           lacks.add(Lack.of(need.resource(), StartObstacle.unchecked("the check timed out")));
         }
       }
-      return lacks;
+      return List.copyOf(lacks);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return List.of();

@@ -122,7 +122,7 @@ public final class NodeReader {
       address.ifPresent(good -> claim(good, item));
       links.add(address.orElse("")); // Invalid links count too, to avoid a second error.
     }
-    return links;
+    return List.copyOf(links);
   }
 
   private void claim(String address, Yaml value) {

@@ -1,6 +1,7 @@
 package ha.checks.modules;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,6 @@ final class ModuleTable {
         named.addAll(imports);
       }
     }
-    return named;
+    return Collections.unmodifiableSet(named);
   }
 }
