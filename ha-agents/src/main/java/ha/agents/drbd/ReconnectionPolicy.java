@@ -21,6 +21,12 @@ final class ReconnectionPolicy {
   /** If the cluster does not let the Primary write alone, only the connection can resume it. */
   private static final Duration MAX_SUSPENSION = Duration.ofSeconds(15);
 
+  /**
+   * A connection that has lasted this long may work although the probe fails. It is retried once
+   * after the same time, because that probe would never end the hold.
+   */
+  private static final Duration PROVEN = Duration.ofMinutes(10);
+
   /** The state of the peer's node. */
   enum PeerNode {
     ONLINE,
@@ -65,6 +71,7 @@ final class ReconnectionPolicy {
   private int losses;
   private Optional<MonoTime> connectedSince;
   private boolean awaitsProbe;
+  private Optional<MonoTime> retryWithoutProbe = Optional.empty();
   private Optional<MonoTime> notBefore = Optional.empty();
   private Optional<MonoTime> heldSince = Optional.empty();
   private boolean triedForMove;
@@ -95,6 +102,7 @@ final class ReconnectionPolicy {
   private void lost(ConnectionLoss loss, Duration lasted, MonoTime now) {
     heldSince = Optional.empty();
     awaitsProbe = true;
+    retryWithoutProbe = Optional.of(now.plus(PROVEN)).filter(_ -> lasted.compareTo(PROVEN) >= 0);
     losses = lasted.compareTo(loss.stable()) < 0 ? losses + 1 : 1;
     int repeats = Math.min(losses - loss.tolerated(), WAITS.size());
     if (repeats > 0) {
@@ -126,7 +134,8 @@ final class ReconnectionPolicy {
         facts.suspended()
             && heldSince.filter(start -> start.plus(MAX_SUSPENSION).before(now)).isPresent();
     boolean useless = connectedByHand || frozen || !facts.separable();
-    awaitsProbe &= facts.dropsLargePackets() && !useless;
+    boolean retryIsDue = retryWithoutProbe.filter(due -> !now.before(due)).isPresent();
+    awaitsProbe &= facts.dropsLargePackets() && !useless && !retryIsDue;
     boolean newMove = facts.moveWanted() && !triedForMove;
     if (useless || newMove || !facts.primary() || facts.peer() == PeerNode.OFFLINE) {
       triedForMove |= newMove && notBefore.isPresent();

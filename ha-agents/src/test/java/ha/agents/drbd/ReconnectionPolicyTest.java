@@ -77,6 +77,21 @@ class ReconnectionPolicyTest {
     assertThat(policy.isHolding()).isFalse();
   }
 
+  /** With MSS clamping, the probe never passes, and a loss has another cause. */
+  @ParameterizedTest
+  @ValueSource(strings = {"Timeout", "NetworkFailure"})
+  void aConnectionThatHadLastedIsRetriedOnceWithoutTheProbe(String state) {
+    narrow = true;
+    lose(state, 3600);
+    assertThat(after(0)).contains(LARGE_PACKETS_DROPPED);
+    assertThat(after(599)).contains(LARGE_PACKETS_DROPPED);
+    assertThat(after(1)).isEmpty();
+
+    lose(state, 9);
+    assertThat(after(0)).contains(LARGE_PACKETS_DROPPED);
+    assertThat(after(86_400)).contains(LARGE_PACKETS_DROPPED);
+  }
+
   @Test
   void theWaitGrowsUntilAConnectionHasLasted() {
     assertThat(waits(5, "Timeout", 9)).containsExactly(0, 30, 120, 300, 300);
