@@ -149,10 +149,9 @@ def violations(row: Row, result: Result) -> list[str]:
     found = [text for guest in result.guests for text in guest_violations(row, guest, result.timeouts)]
     if (row.part, row.role) == ("disk-hang", "active") and FROZEN not in result.problems:
         found.append(f"the cluster did not report {FROZEN}")
-        is_fenced = (row.part, row.role) == ("disk-hang", "active")
+    is_fenced = (row.part, row.role) == ("disk-hang", "active")
     # One of two nodes gets a grace period only if it has VMs.
     is_fenced |= (row.part, row.role) == ("daemon", "idle") and row.setup != "witness"
-
     is_fenced |= row.setup == "files" and row.part in ("direct", "disk-hang")
     fails = is_fenced or row.part in ("server", "mains", "nas-replaced", "disk-errors", *DOUBLE_FAILURES)
     if row.part not in SURVIVOR_IS_RESET:
