@@ -121,6 +121,8 @@ final class RehearsalFaultsTest {
     await(() -> !record().outdatedReplicas(volume).isEmpty());
     servers.repairNetwork();
     await(() -> record().outdatedReplicas(volume).isEmpty());
+    // Cuts in quick succession would count as a loose cable, and delay the reconnection.
+    servers.pass(31);
   }
 
   private void hangInStop() {
