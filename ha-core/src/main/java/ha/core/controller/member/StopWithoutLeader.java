@@ -16,6 +16,7 @@ import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
+import ha.model.definition.MigrationVolumes;
 import ha.model.detection.Detection;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.NodeState;
@@ -105,7 +106,7 @@ public final class StopWithoutLeader {
           (plan, _, then) -> {
             // Discard an outdated plan. A new one will be requested.
             if (known == local.version() && local.isIdle() && !then.now().pledged()) {
-              continuePlan(local, self, plan, then);
+              continuePlan(local, view, self, plan, then);
             }
           },
           step);
@@ -158,9 +159,12 @@ public final class StopWithoutLeader {
     return new PlanInputs(meant, alone, now.wall());
   }
 
-  private void continuePlan(LocalNode local, NodeName self, PreparedPlan plan, Step step) {
+  private void continuePlan(
+      LocalNode local, ControllerView view, NodeName self, PreparedPlan plan, Step step) {
     List<PlannedAction.Operation> next =
-        plan.firstOperations(self).stream().filter(StopWithoutLeader::isSafe).toList();
+        plan.firstOperations(self).stream()
+            .filter(action -> isSafe(action) && !isNeededByArrivingVm(action, local, view))
+            .toList();
     next.forEach(action -> {
       step.log("without quorum: " + action.operation() + " " + action.resource());
       local.runWithoutLeader(action, step);
@@ -168,6 +172,17 @@ public final class StopWithoutLeader {
     if (next.isEmpty()) {
       nothingToDo(local, step);
     }
+  }
+
+  /** The VM can arrive just after the probe that has not found it (S7). */
+  private static boolean isNeededByArrivingVm(
+      PlannedAction.Operation action, LocalNode local, ControllerView view) {
+    ResourceId vm =
+        MigrationVolumes.of(view.definitions()).get(new ResourceId(action.resource().base()));
+    return vm != null
+        && action.operation().equals("demote")
+        && local.activeOrExpected().contains(vm)
+        && !local.active().contains(vm);
   }
 
   private static boolean isSafe(PlannedAction.Operation action) {
