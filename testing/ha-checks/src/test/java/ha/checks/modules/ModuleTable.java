@@ -44,7 +44,7 @@ final class ModuleTable {
       return Set.of();
     }
     if (cell.equals("all above")) {
-      return new TreeSet<>(above.keySet());
+      return Collections.unmodifiableSet(new TreeSet<>(above.keySet()));
     }
     Set<String> named = new TreeSet<>();
     String transitive = " and what it imports";
