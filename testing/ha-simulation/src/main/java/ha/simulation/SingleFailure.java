@@ -40,8 +40,7 @@ enum SingleFailure {
   boolean suits(AddedDevice setup) {
     return switch (this) {
       case BMC_DIES -> setup.hasBmcs();
-      case SMALL_MTU, TIE_BREAKER_DIES, SLOW_TIE_BREAKER, LOSS_TO_TIE_BREAKER ->
-          setup.isTieBreaker();
+      case TIE_BREAKER_DIES, SLOW_TIE_BREAKER, LOSS_TO_TIE_BREAKER -> setup.isTieBreaker();
       default -> true;
     };
   }
