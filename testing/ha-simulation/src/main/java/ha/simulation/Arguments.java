@@ -27,7 +27,7 @@ record Arguments(
     int threads,
     boolean shrink,
     boolean keepGoing) {
-  /** What a seed generates. Each but the first has an option of the same name. */
+  /** The kind of run. FAULTS is the default, and an option selects each of the others. */
   enum Generator {
     FAULTS,
     ROUGH,
